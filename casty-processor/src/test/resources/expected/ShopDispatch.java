@@ -299,6 +299,22 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
         }
 
         @Override
+        public boolean isCollection(int field) {
+            return switch (field) {
+                case 0, 5, 6, 7, 9, 13, 14 -> true;
+                default -> super.isCollection(field);
+            };
+        }
+
+        @Override
+        public boolean mayHaveImmutableElements(int field) {
+            return switch (field) {
+                case 13, 14 -> true;
+                default -> super.mayHaveImmutableElements(field);
+            };
+        }
+
+        @Override
         @SuppressWarnings("unchecked")
         public void write(Shop actor, int field, Packer out) {
             switch (field) {

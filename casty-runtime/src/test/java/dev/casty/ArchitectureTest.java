@@ -242,6 +242,9 @@ class ArchitectureTest {
                 .areNotAssignableTo(Throwable.class)
                 .and()
                 .areNotEnums()
+                .and()
+                // These inherit it from the JDK's collections.
+                .resideOutsideOfPackage("dev.casty.runtime.durable.tracked.watched")
                 .should(implement(Serializable.class))
                 .check(CLASSES);
     }

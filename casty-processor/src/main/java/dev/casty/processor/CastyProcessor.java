@@ -11,7 +11,7 @@ import javax.lang.model.element.TypeElement;
 
 /**
  * The annotation processor that validates actors and unions and generates their classes. It is registered with Gradle
- * as <em>isolating</em>: each generated file has exactly one originating element, its actor or union.
+ * as <em>isolating</em>: each generated file has exactly one originating element, such as its actor or union.
  */
 @AutoService(Processor.class)
 public final class CastyProcessor extends AbstractProcessor {

@@ -1,10 +1,12 @@
 package dev.casty.processor;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.DiagramWriter;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.generate.ProjectorWriter;
 import dev.casty.processor.generate.SagaDiagramWriter;
 import dev.casty.processor.generate.SagaWriter;
+import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.UnionModel;
@@ -35,13 +37,14 @@ import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.SagaValidator;
 import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.union.UnionValidator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
@@ -75,6 +78,8 @@ final class RoundProcessor {
     private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
     private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
     private final SchemaGate schemaGate;
+    private final RoundOutput output;
+    private final SharedCodecs sharedCodecs = new SharedCodecs();
     private final int defaults;
 
     /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
@@ -90,20 +95,28 @@ final class RoundProcessor {
 
     RoundProcessor(ProcessingEnvironment environment) {
         this.environment = environment;
+        this.output = new RoundOutput(environment);
         this.names = new GeneratedNames(new SourceFiles(environment.getElementUtils()));
         this.reporter = new Reporter(environment.getMessager());
         this.defaults = DefaultsOption.read(environment);
         this.schemaGate = new SchemaGate(environment, defaults);
     }
 
-    /** The outcome for one actor or union. An incomplete result may improve in the next round. */
+    /**
+     * The outcome for one actor or union. An incomplete result may improve in the next round. The files are generated
+     * after all classes have been read, because actors share codecs.
+     */
     private record Result(
             Declaration declaration,
             boolean complete,
             List<Violation> violations,
-            List<GeneratedFile> files,
-            List<GeneratedFile> filesAfterError) {
-        Result(Declaration declaration, boolean complete, List<Violation> violations, List<GeneratedFile> files) {
+            Supplier<List<GeneratedFile>> files,
+            Supplier<List<GeneratedFile>> filesAfterError) {
+        Result(
+                Declaration declaration,
+                boolean complete,
+                List<Violation> violations,
+                Supplier<List<GeneratedFile>> files) {
             this(declaration, complete, violations, files, files);
         }
     }
@@ -207,7 +220,11 @@ final class RoundProcessor {
             var actor = ActorReader.read(compilation, type);
             if (awaitsLombok(type)) {
                 // Lombok may fix whatever looks wrong now, so report nothing yet.
-                return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false, defaults));
+                return new Result(
+                        actor.declaration(),
+                        false,
+                        List.of(),
+                        () -> Generator.generate(actor, false, defaults, sharedCodecs));
             }
             var violations = Stream.of(
                             actorValidator.validate(actor),
@@ -222,13 +239,17 @@ final class RoundProcessor {
             var isValid = actor.resolved() && violations.isEmpty();
             if (isValid) {
                 reportNotes(actor);
+                sharedCodecs.add(actor, (stored, codec) -> originOfCodec(stored, codec, compilation));
                 ActorWarnings.reportForValid(compilation, type, actor, reporter);
                 reporter.warn(actorValidator.warnings(actor));
             }
             // Schema violations don't affect code generation.
             var errors = isValid ? schemaGate.check(actor, compilation) : violations;
             return new Result(
-                    actor.declaration(), actor.resolved(), errors, Generator.generate(actor, isValid, defaults));
+                    actor.declaration(),
+                    actor.resolved(),
+                    errors,
+                    () -> Generator.generate(actor, isValid, defaults, sharedCodecs));
         }
         if (ProjectionReader.isProjection(type)) {
             var projection = ProjectionReader.read(compilation, type);
@@ -241,12 +262,12 @@ final class RoundProcessor {
                     projection.declaration(),
                     projection.resolved(),
                     isValid ? schemaGate.check(projection, compilation) : violations,
-                    isValid ? List.of(ProjectorWriter.write(projection)) : List.of());
+                    () -> isValid ? List.of(ProjectorWriter.write(projection)) : List.of());
         }
         var union = UnionReader.read(compilation, type);
         diagramUnions.put(union.declaration().name().canonicalName(), union);
         return new Result(
-                union.declaration(), union.resolved(), unionValidator.validate(union), Generator.generate(union));
+                union.declaration(), union.resolved(), unionValidator.validate(union), () -> Generator.generate(union));
     }
 
     private Result processSaga(TypeElement type, Compilation compilation) {
@@ -266,8 +287,17 @@ final class RoundProcessor {
                 saga.declaration(),
                 saga.resolved(),
                 violations,
-                isValid ? List.of(SagaWriter.write(saga)) : SagaWriter.placeholders(saga),
-                SagaWriter.placeholders(saga));
+                () -> isValid ? List.of(SagaWriter.write(saga)) : SagaWriter.placeholders(saga),
+                () -> SagaWriter.placeholders(saga));
+    }
+
+    /** Eclipse's builder deletes a generated file without processing the classes that need it again. */
+    private Optional<Origin> originOfCodec(ClassName stored, ClassName codec, Compilation compilation) {
+        boolean isInEclipse = environment.getClass().getName().startsWith("org.eclipse.jdt.internal.apt.");
+        return find(stored.canonicalName())
+                .filter(each -> !isInEclipse && compilation.isSource(each) && !compilation.isHandwritten(codec, each))
+                .map(Origin::of)
+                .findFirst();
     }
 
     private boolean awaitsLombok(TypeElement actor) {
@@ -293,10 +323,20 @@ final class RoundProcessor {
     private void finish(List<Result> results, boolean isLast) {
         var before = deferred;
         deferred = new LinkedHashSet<>();
+        output.beginRound();
+        results.stream()
+                .filter(each -> !isLast && each.complete())
+                .map(Result::declaration)
+                .filter(each -> Sagas.isSaga(each.origin().element()))
+                .findFirst()
+                .ifPresent(each -> output.beforeSaga(
+                        each, Sagas.actorName((TypeElement) each.origin().element())));
         for (var each : results) {
             if (each.complete() || isLast || before.contains(name(each))) {
                 reporter.print(each.violations());
-                (isLast ? each.filesAfterError() : each.files()).forEach(file -> write(file, each.declaration()));
+                (isLast ? each.filesAfterError() : each.files())
+                        .get()
+                        .forEach(file -> output.write(file, each.declaration()));
             } else {
                 deferred.add(name(each));
             }
@@ -304,24 +344,11 @@ final class RoundProcessor {
         if (deferred.size() == results.size()) {
             results.stream()
                     .findFirst()
-                    .ifPresent(each -> write(Generator.pending(each.declaration()), each.declaration()));
+                    .ifPresent(each -> output.write(Generator.pending(each.declaration()), each.declaration()));
         }
     }
 
     private static String name(Result result) {
         return result.declaration().name().canonicalName();
-    }
-
-    private void write(GeneratedFile file, Declaration owner) {
-        try {
-            file.writeTo(environment);
-        } catch (IOException failure) {
-            environment
-                    .getMessager()
-                    .printMessage(
-                            Kind.ERROR,
-                            "cannot write a generated file: " + failure,
-                            owner.origin().element());
-        }
     }
 }

@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the report that {@code -Acasty.print=state} prints, and the performance hint for final collections. */
 class PrintedStateTest {
-    private static final String FINAL_HINT = "these collections in Cart are final, so they are serialized after each"
-            + " message: notes. Remove final to persist only their changes";
+    private static final String FINAL_HINT =
+            "these collections in Cart are final, so all their elements are compared after each message: notes. Remove"
+                    + " final so that they can record their own edits";
 
     @TempDir
     Path temp;
@@ -53,8 +54,8 @@ class PrintedStateTest {
                         FINAL_HINT,
                         "state of \"p.Cart\"",
                         "items: java.util.Map<java.lang.String, java.lang.Integer>, records its own edits",
-                        "notes: java.util.List<java.lang.String>, encoded after each message, and its bytes compared",
-                        "owner: java.lang.String, looked at when another object stands in it",
+                        "notes: java.util.List<java.lang.String>, compared element by element after each message",
+                        "owner: java.lang.String, compared when another object is assigned",
                         "orders: int, compared by its bits");
     }
 

@@ -246,7 +246,7 @@ public final class Codecs {
      * codec was generated. That happens when the record comes from a jar that has been replaced. For generated code.
      */
     public static <T> Codec<T> ofRecord(Class<?> record, int components, Codec<T> generated) {
-        int actual = RecordFile.countComponents(record).orElse(components);
+        int actual = RecordFile.of(record).map(RecordFile::components).orElse(components);
         if (actual <= components) {
             return generated;
         }
@@ -259,6 +259,17 @@ public final class Codecs {
                 in -> {
                     throw new CodecException(problem);
                 });
+    }
+
+    /**
+     * Returns whether the accessors of all these records are known to return the components themselves. An accessor that
+     * returns a copy would hide from a codec that the component is mutable. For generated code.
+     */
+    public static boolean havePlainAccessors(Class<?>... records) {
+        return Arrays.stream(records)
+                .allMatch(each -> RecordFile.of(each)
+                        .filter(RecordFile::hasPlainAccessors)
+                        .isPresent());
     }
 
     /**

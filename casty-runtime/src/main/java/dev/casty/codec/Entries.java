@@ -29,6 +29,7 @@ final class Entries {
                     "an IdentityHashMap is not serializable, because its keys would lose their identity; use a"
                             + " HashMap");
         }
+        out.beforeCollection(value);
         int left = value.size();
         if (isMarked) {
             out.packMarkedMapHeader(left);
@@ -84,7 +85,7 @@ final class Entries {
             }
         }
         in.leave();
-        return value;
+        return in.afterCollection(value);
     }
 
     private static <K, V> void put(Unpacker in, Map<K, V> map, K key, V value) {

@@ -3,6 +3,7 @@ package dev.casty.codec;
 import io.netty.buffer.ByteBuf;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class Packer {
     private boolean isForPeer;
     private boolean isErasing;
     private boolean hasErased;
+    private @Nullable Consumer<Object> nested;
     private UnaryOperator<BigDecimal> decimals = UnaryOperator.identity();
 
     /**
@@ -106,6 +108,23 @@ public final class Packer {
 
     boolean isForComparison() {
         return isForComparison;
+    }
+
+    /**
+     * Passes each collection or map inside the top-level value to a callback, and returns this packer. For use by the
+     * runtime.
+     *
+     * @hidden
+     */
+    public Packer reportingNested(Consumer<Object> callback) {
+        nested = callback;
+        return this;
+    }
+
+    void beforeCollection(Object collection) {
+        if (nested != null && depth > 0) {
+            nested.accept(collection);
+        }
     }
 
     /** Returns the underlying buffer. */

@@ -52,6 +52,7 @@ final class Sequences {
     }
 
     private static <E> void write(Packer out, Collection<E> value, Codec<E> element, boolean isMarked) {
+        out.beforeCollection(value);
         int left = value.size();
         if (isMarked) {
             out.packMarkedArrayHeader(left);
@@ -104,7 +105,7 @@ final class Sequences {
             add(in, value, in.unpackNullable(element));
         }
         in.leave();
-        return value;
+        return in.afterCollection(value);
     }
 
     private static <E> void add(Unpacker in, Collection<E> value, E element) {

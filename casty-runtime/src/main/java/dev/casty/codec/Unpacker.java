@@ -1,6 +1,7 @@
 package dev.casty.codec;
 
 import io.netty.buffer.ByteBuf;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public final class Unpacker extends BoundedInput {
     /** The default nesting limit for arrays and maps. */
     public static final int MAX_DEPTH = 32;
@@ -28,6 +30,7 @@ public final class Unpacker extends BoundedInput {
     private final Surroundings surroundings;
     private int depth;
     private boolean hasRefs;
+    private @Nullable UnaryOperator<Object> nested;
 
     /** The last key, and the offset of its value. */
     private String key = "";
@@ -93,6 +96,22 @@ public final class Unpacker extends BoundedInput {
         } catch (RuntimeException e) {
             throw refused(e);
         }
+    }
+
+    /**
+     * Replaces each collection or map inside the top-level value by an equal one of the same class or a subclass, and
+     * returns this unpacker. For use by the runtime.
+     *
+     * @hidden
+     */
+    public Unpacker replacingNested(UnaryOperator<Object> replacement) {
+        nested = replacement;
+        return this;
+    }
+
+    @SuppressWarnings("unchecked") // the replacement has the collection's class or a subclass
+    <C> C afterCollection(C collection) {
+        return nested == null || depth == 0 ? collection : (C) nested.apply(collection);
     }
 
     /** Wraps an exception from a codec or constructor, unless it already is a {@link CodecException}. */

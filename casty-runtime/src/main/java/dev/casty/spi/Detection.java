@@ -13,6 +13,9 @@ public enum Detection {
     IDENTITY,
     /** For a collection of immutable values: a {@link Recorder} wraps it so that it tracks its own edits. */
     EDITS,
-    /** For any other mutable value: serializes it after every message and compares the bytes. */
+    /**
+     * For any other mutable value: serializes it after every message and compares the bytes. A large
+     * {@linkplain StateType#isCollection collection} is compared by element.
+     */
     ENCODING
 }

@@ -155,6 +155,26 @@ public abstract class StateType<A> {
     /** Returns the dirty-checking strategy for a field. */
     public abstract Detection detection(int field);
 
+    /** Returns whether {@link #recorded} accepts a field, so that only its changed elements have to be written. */
+    public boolean isCollection(int field) {
+        return detection(field) == Detection.EDITS;
+    }
+
+    /** Returns whether {@link #recorded} assigns the recorder's result to a field. */
+    public boolean isWrappable(int field) {
+        return detection(field) == Detection.EDITS;
+    }
+
+    /** Returns whether an element of a field can change only through the collections that its codec writes. */
+    public boolean mayHaveImmutableElements(int field) {
+        return detection(field) == Detection.EDITS;
+    }
+
+    /** Returns whether code that the processor couldn't read may give a field's initial collection to a helper. */
+    public boolean mayBeShared(int field) {
+        return false;
+    }
+
     /** Returns the raw bits of a field that uses {@link Detection#BITS}. */
     public long bits(A actor, int field) {
         throw new IllegalArgumentException(key(field).name() + " is not primitive");
@@ -166,8 +186,8 @@ public abstract class StateType<A> {
     }
 
     /**
-     * Returns the collection in a field that uses {@link Detection#EDITS}, or null if the field is null. If the
-     * collection is not tracked yet, first wraps it with the recorder and assigns the wrapper to the field.
+     * Passes the {@linkplain #isCollection collection} in a field to the recorder, and returns the result. If the field
+     * {@link #isWrappable}, the result is also assigned to it.
      */
     public @Nullable Object recorded(A actor, int field, Recorder recorder) {
         throw new IllegalArgumentException(
@@ -188,6 +208,11 @@ public abstract class StateType<A> {
 
     /** Reads a value and assigns it to the field. A collection that can't be replaced is refilled in place. */
     public abstract void read(A actor, int field, Unpacker in);
+
+    /** Like {@link #read}, but refills the collection that a field which {@link #mayBeShared} already has. */
+    public void readInPlace(A actor, int field, Unpacker in) {
+        read(actor, field, in);
+    }
 
     /** Writes the data that is needed to recreate one of the actor's behaviors. */
     public void writeBehavior(Behavior behavior, Packer out) {

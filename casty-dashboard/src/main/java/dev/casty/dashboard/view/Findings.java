@@ -64,7 +64,10 @@ final class Findings {
                 .forEach(each -> warnings.add(finding(
                         WARNING,
                         each.path() + " has been busy with "
-                                + (each.message().isEmpty() ? "a hook or its constructor" : each.message()) + " for "
+                                + (each.message().isEmpty()
+                                        ? "its recovery, its constructor or a hook"
+                                        : each.message())
+                                + " for "
                                 + each.time().toSeconds() + " s",
                         "actor",
                         each.path())));

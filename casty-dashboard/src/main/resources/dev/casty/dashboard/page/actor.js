@@ -25,7 +25,7 @@ function now(data, node) {
       "div",
       { class: "body stack" },
       facts([
-        ["Message", handler ? h("span", { class: "mono" }, handler.message || "a hook or its constructor") : "none"],
+        ["Message", handler ? h("span", { class: "mono" }, handler.message || "its recovery, its constructor or a hook") : "none"],
         ["Running for", handler ? duration(handler.time) : null],
         ["Waiting for", wait ? [actorLink(wait.path, node), ` to answer ${wait.message} `, wait.circle ? h("span", { class: "chip bad" }, "deadlock") : null] : null],
         ["Asked by", data.waitedForBy.length ? data.waitedForBy.map((each) => h("div", null, actorLink(each.path, node), ` with ${each.waitsFor.message}`)) : null],

@@ -93,7 +93,7 @@ export const running = {
                 row(
                   link("actor", { path: each.path, node: each.node }),
                   h("td", null, actorLink(each.path, each.node), place(each.node)),
-                  h("td", { class: "mono" }, each.message || "a hook or its constructor"),
+                  h("td", { class: "mono" }, each.message || "its recovery, its constructor or a hook"),
                   h("td", { class: "number" }, duration(each.time)),
                   h("td", { class: "wide" }, each.waitsFor ? [actorLink(each.waitsFor.path, each.node), " ", deadlocked.has(each) ? h("span", { class: "chip bad" }, "deadlock") : null] : ""),
                 ),

@@ -13,6 +13,7 @@ import dev.casty.processor.generate.codec.EventTypeWriter;
 import dev.casty.processor.generate.codec.ExceptionsWriter;
 import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.codec.MessageCodecsWriter;
+import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MemberEmitter;
@@ -57,7 +58,7 @@ final class DispatchWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartDispatch extends ActorType<Cart, CartRef> {
-    static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion) {
+    static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.classBuilder(actor.dispatch().name())
                 .addJavadoc(
@@ -72,7 +73,7 @@ final class DispatchWriter {
         if (defaultsVersion > 1) {
             addDefaults(defaultsVersion, type);
         }
-        addCodecs(actor, defaults, type);
+        addCodecs(actor, defaults, shared, type);
         return file.build(type);
     }
 
@@ -279,10 +280,15 @@ final class DispatchWriter {
                 RuntimeTypes.STATE_TYPE, actor.declaration().name());
     }
 
-    private static void addCodecs(ActorModel actor, KotlinDefaults defaults, TypeSpec.Builder dispatch) {
+    private static void addCodecs(
+            ActorModel actor, KotlinDefaults defaults, SharedCodecs shared, TypeSpec.Builder dispatch) {
         var exceptions = new ExceptionsWriter(actor, nested(actor, "Wire"));
-        var codecs =
-                new CodecTable(exceptions.types(), nested(actor, "Encoding"), MemberNames.allocator(actor), defaults);
+        var codecs = new CodecTable(
+                exceptions.types(),
+                nested(actor, "Encoding"),
+                MemberNames.allocator(actor),
+                defaults,
+                type -> shared.classFor(actor, type));
         ArgumentsWriter.emit(actor, codecs, dispatch);
         if (actor.durability() instanceof Durable durable) {
             StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);

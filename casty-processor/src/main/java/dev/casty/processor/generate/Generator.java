@@ -2,6 +2,7 @@ package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.codec.KotlinDefaults;
+import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.Detection;
@@ -32,7 +33,8 @@ public final class Generator {
      * @param isValid whether the actor has no errors
      * @param defaultsVersion the value of {@code -Acasty.defaults}
      */
-    public static List<GeneratedFile> generate(ActorModel actor, boolean isValid, int defaultsVersion) {
+    public static List<GeneratedFile> generate(
+            ActorModel actor, boolean isValid, int defaultsVersion, SharedCodecs shared) {
         var compilable = ErrorRecovery.of(actor, isValid);
         var files = new ArrayList<GeneratedFile>();
         if (actor.ref().isFree()) {
@@ -44,7 +46,8 @@ public final class Generator {
         // The dispatch class of a private actor wouldn't compile.
         if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatch().name());
-            files.add(new GeneratedFile.Source(DispatchWriter.write(compilable, defaults, defaultsVersion)));
+            files.add(new GeneratedFile.Source(DispatchWriter.write(compilable, defaults, defaultsVersion, shared)));
+            files.addAll(shared.takeFiles());
             defaults.file(actor.declaration()).ifPresent(files::add);
         }
         if (isValid) {
@@ -66,7 +69,7 @@ public final class Generator {
                 hint(
                         actor,
                         Detection::isUntrackedBecauseShared,
-                        "are shared with another object or cast to another type",
+                        "may be shared with another object or cast to another type",
                         "Avoid that"));
     }
 
@@ -82,8 +85,8 @@ public final class Generator {
         return costly.isEmpty()
                 ? Stream.empty()
                 : Stream.of("these collections in " + actor.declaration().label() + " " + reason
-                        + ", so they are serialized after each message: " + String.join(", ", costly)
-                        + ". " + remedy + " to persist only their changes");
+                        + ", so all their elements are compared after each message: " + String.join(", ", costly)
+                        + ". " + remedy + " so that they can record their own edits");
     }
 
     /**
@@ -97,6 +100,14 @@ public final class Generator {
                 .addJavadoc(
                         "A placeholder that deferred {@link $T} until other annotation processors had run.\n",
                         owner.name());
+        return new GeneratedFile.Source(file.build(type));
+    }
+
+    /** Returns a placeholder class that makes the compiler look for a class before that is generated. */
+    public static GeneratedFile referenceTo(ClassName missing, Declaration owner) {
+        var file = new SourceFile(owner, Set.of(), Set.of());
+        var type = file.classBuilder(missing.peerClass(missing.simpleName() + "_Reference"))
+                .addField(missing, "actor");
         return new GeneratedFile.Source(file.build(type));
     }
 

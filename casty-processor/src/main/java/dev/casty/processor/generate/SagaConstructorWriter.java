@@ -58,8 +58,8 @@ final class SagaConstructorWriter {
         this.saga = saga;
         saga.methods()
                 .flatMap(each -> each.provided().stream())
-                .forEach(each ->
-                        fields.putIfAbsent(injected(each), each.parameter().name() + "_" + fields.size()));
+                .forEach(each -> fields.putIfAbsent(
+                        injected(each), saga.freeName(each.parameter().name() + "_" + fields.size())));
         var interceptor = ParameterizedTypeName.get(ClassName.get(Optional.class), INTERCEPTOR);
         fields.put(new Injected(interceptor, "sagaInterceptor", "", false, List.of()), "sagaInterceptor");
     }

@@ -99,6 +99,7 @@ public final class SagaWriter {
                 .addAnnotation(actor.build())
                 .addAnnotations(saga.annotations())
                 .superclass(owner)
+                .alwaysQualify(saga.memberNames().toArray(String[]::new))
                 .addSuperinterface(ParameterizedTypeName.get(ClassName.get("dev.casty.spi", "SagaActor"), result))
                 .addField(PROGRESS, "sagaProgress")
                 .addField(FieldSpec.builder(waiters(), "sagaWaiters")
@@ -197,7 +198,7 @@ public final class SagaWriter {
     }
 
     private MethodSpec.Builder handler(String name, TypeName message, TypeName reply) {
-        return MethodSpec.methodBuilder("saga" + name)
+        return MethodSpec.methodBuilder(saga.freeName("saga" + name))
                 .addAnnotation(annotation("On"))
                 .returns(reply)
                 .addParameter(message, "message")
@@ -213,7 +214,7 @@ public final class SagaWriter {
 
     private CodeBlock call(SagaModel.SagaMethod target) {
         return CodeBlock.of(
-                "this.$L($L)",
+                isOverridden(target) ? "super.$L($L)" : "this.$L($L)",
                 target.method().name(),
                 target.method().parameters().stream()
                         .map(each -> switch (each.role()) {
@@ -231,6 +232,12 @@ public final class SagaWriter {
                                                 .orElseThrow());
                         })
                         .collect(CodeBlock.joining(", ")));
+    }
+
+    /** Whether a method has the signature of the generated one that calls the {@code @End} method. */
+    private static boolean isOverridden(SagaModel.SagaMethod target) {
+        return target.method().name().equals("sagaResult")
+                && target.method().parameters().isEmpty();
     }
 
     private void addAccessors() {
@@ -268,7 +275,10 @@ public final class SagaWriter {
                                         .map(this::call)
                                         .findFirst()
                                         .orElse(CodeBlock.of("sagaProgress.status()")))
-                        .addException(Exception.class)
+                        .addExceptions(
+                                saga.ends().stream().anyMatch(SagaWriter::isOverridden)
+                                        ? List.of()
+                                        : List.of(ClassName.get(Exception.class)))
                         .build())
                 .addMethod(getter(
                                 "sagaInterceptor",

@@ -76,7 +76,7 @@ final class SchemaDescriptionWriter {
             line(1, save.name() + "(): " + plain(save.returnType()) + ", " + Detection.ENCODING.label());
         }
         for (var each : durable.persisted()) {
-            line(1, field(each) + ", " + Detection.of(actor.types(), each).label());
+            line(1, field(each) + ", " + Detection.describe(actor.types(), each));
         }
         durable.behaviors().forEach(this::behavior);
     }

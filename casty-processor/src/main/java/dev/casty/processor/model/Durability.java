@@ -244,6 +244,9 @@ public sealed interface Durability {
          */
         UNTRACKED,
         /** It gets the collection from the constructor, so recovery must also refill that collection in place. */
-        FROM_CONSTRUCTOR
+        FROM_CONSTRUCTOR,
+
+        /** Code that can't be read may do the same, or may assign a constant that recovery must leave alone. */
+        POSSIBLE
     }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotations the annotations that the actor class takes over
  * @param unannotated the methods that no annotation of Casty gives a role, which include the undo and when methods
  * @param statusMethods the names of the abstract methods that return the saga's status
+ * @param memberNames the names of all fields, methods and nested classes, including inherited ones
  * @param qualifiers the annotations by which a container selects the value of a {@code @Provided} parameter
  * @param steps the {@code @Step}, {@code @Await} and {@code @Sleep} methods in source order
  */
@@ -45,6 +46,7 @@ public record SagaModel(
         List<SagaMethod> unannotated,
         List<String> statusMethods,
         Set<String> fieldNames,
+        Set<String> memberNames,
         Map<Origin, List<AnnotationSpec>> qualifiers,
         boolean resolved,
         Set<String> warnings) {
@@ -173,6 +175,11 @@ public record SagaModel(
             }
         }
         return points;
+    }
+
+    /** Returns a name for a member of the generated actor that neither hides nor overrides one of the saga. */
+    public String freeName(String preferred) {
+        return memberNames.contains(preferred) ? freeName(preferred + "_") : preferred;
     }
 
     /** Returns every method that may have {@code @Provided} parameters. */

@@ -3,6 +3,7 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
+import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.ExceptionModel;
@@ -10,6 +11,7 @@ import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
@@ -74,6 +76,14 @@ public final class ActorReader {
         return new ActorReader(compilation, actor).read(true);
     }
 
+    /** A saga gets no warnings, because a new one would fail a build that treats them as errors. */
+    private Durable analyze(Durable durable, TypeTable shapes) {
+        var analyzed = RecoveryAnalysis.apply(compilation, actor, durable, shapes);
+        return Sagas.behind(actor).isEmpty()
+                ? analyzed
+                : analyzed.with(Durability.Field::sharing, analyzed.restoredLast(), List.of());
+    }
+
     /** Without {@code withPeers}, omits the parts that refer to other actors, which may in turn refer to this one. */
     private ActorModel read(boolean withPeers) {
         types.recordUse(actor);
@@ -112,11 +122,8 @@ public final class ActorReader {
         var events = new EventReader(compilation, types, table, actor);
         var views = new ViewReader(compilation, types, methods).read(actor, members);
         var shapes = table.read();
-        if (withPeers
-                && durability instanceof Durable durable
-                && types.isResolved()
-                && Sagas.behind(actor).isEmpty()) {
-            durability = RecoveryAnalysis.apply(compilation, actor, durable, shapes);
+        if (withPeers && durability instanceof Durable durable && types.isResolved()) {
+            durability = UnreadableSharing.apply(compilation, actor, analyze(durable, shapes));
         }
         var followers = new FollowerReader(
                 compilation,

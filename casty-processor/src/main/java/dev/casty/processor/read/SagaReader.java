@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -106,7 +107,8 @@ public final class SagaReader {
                 methods(each -> Annotations.has(each, END)),
                 methods(SagaReader::isUnannotated),
                 statusMethods(),
-                fieldNames(),
+                memberNames(each -> each.getKind().isField()),
+                memberNames(each -> true),
                 qualifiers(),
                 types.isResolved(),
                 types.warnings());
@@ -126,9 +128,9 @@ public final class SagaReader {
                 .toList();
     }
 
-    private Set<String> fieldNames() {
+    private Set<String> memberNames(Predicate<Element> kind) {
         return StreamSupport.stream(TypeHierarchy.of(saga).classes().spliterator(), false)
-                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .flatMap(each -> each.getEnclosedElements().stream().filter(kind))
                 .map(each -> each.getSimpleName().toString())
                 .collect(Collectors.toSet());
     }

@@ -630,6 +630,13 @@ public final class Cell extends ScheduledCell
     }
 
     @Override
+    public boolean hasLegacyPeers() {
+        var persistence = persistence();
+        return environment().hasLegacyPeers()
+                || persistence != null && persistence.recovery().hasOtherProcesses();
+    }
+
+    @Override
     public void beforeTombstone() {
         cold().leavesTombstone = true;
         environment().leavesTombstone(this);

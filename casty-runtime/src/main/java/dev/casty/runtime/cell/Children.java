@@ -225,7 +225,8 @@ final class Children {
                 || cold.children == null
                         && cold.continuations == 0
                         && cold.owedReplies == null
-                        && cold.stashedAsks == null;
+                        && cold.stashedAsks == null
+                        && !cold.hasRunningStages();
     }
 
     /** Checks each actor of a subtree in its own turn, and therefore waits for running handlers. */
@@ -244,7 +245,7 @@ final class Children {
                 list(cell).forEach(this::visit);
                 var cold = cell.coldIfAny();
                 // A top-level actor's messages are forwarded to its successor, but a child's would be lost.
-                if (cold != null && cell.isReplaceable() && cold.hasOutstandingCalls()
+                if (cold != null && cell.isReplaceable() && (cold.hasOutstandingCalls() || cold.hasRunningStages())
                         || StashedAsks.delaysMove(cell)
                         || cell.parent() != null && (cell.hasMessages() || cell.hasUnstashed())) {
                     found = true;

@@ -123,4 +123,9 @@ final class ColdFields {
         var owed = owedReplies;
         return continuations > 0 || owed != null && !owed.isEmpty();
     }
+
+    /** Whether the stage that a {@code once} request or a call has returned is still running. */
+    boolean hasRunningStages() {
+        return effects != null && effects.hasRunningStages();
+    }
 }

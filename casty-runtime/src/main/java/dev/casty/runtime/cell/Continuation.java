@@ -58,7 +58,7 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         if (observed != null) {
             observed.markEnqueued(message());
         }
-        cell.enqueue(this);
+        cell.environment().enqueueInOrder(cell, this, true);
     }
 
     @Nullable

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,9 @@ final class DeathWatch {
     private final Map<Watchable, Object> watched = new LinkedHashMap<>();
 
     private final Set<Watcher> watchers = new LinkedHashSet<>();
+
+    /** The notices in the mailbox. */
+    private final Map<Watchable, Notice> queued = new HashMap<>(0);
 
     /** Whether a notice has ever been stashed. If not, {@link #unwatch} need not search the stash. */
     private boolean hasStashedNotice;
@@ -142,6 +146,10 @@ final class DeathWatch {
         var watch = ifAny(cell);
         if (watch != null && watch.watched.remove(other) != null) {
             other.removeWatcher(cell);
+            var notice = watch.queued.remove(other);
+            if (notice != null) {
+                notice.isUnwatched = true;
+            }
         }
     }
 
@@ -149,7 +157,9 @@ final class DeathWatch {
         var watch = ifAny(cell);
         var message = watch == null ? null : watch.watched.get(other);
         if (message != null) {
-            cell.enqueue(new Notice(other, message));
+            var notice = new Notice(other, message);
+            of(cell).queued.put(other, notice);
+            cell.environment().enqueueInOrder(cell, notice, false);
         }
     }
 
@@ -158,6 +168,7 @@ final class DeathWatch {
         if (notice.wasStashed) {
             return true;
         }
+        of(cell).queued.remove(notice.stopped);
         var message = of(cell).watched.remove(notice.stopped);
         if (message != null) {
             notice.message = message;
@@ -226,6 +237,7 @@ final class DeathWatch {
         private @Nullable ObservedMessage observed;
         private boolean wasStashed;
         private boolean isCanceled;
+        private boolean isUnwatched;
 
         private Notice(Watchable stopped, Object message) {
             this.stopped = stopped;
@@ -240,6 +252,11 @@ final class DeathWatch {
         @Nullable
         ObservedMessage observed() {
             return observed;
+        }
+
+        /** Whether its watch has ended while it was in the mailbox. */
+        boolean isUnwatched() {
+            return isUnwatched;
         }
 
         boolean wasStashed() {

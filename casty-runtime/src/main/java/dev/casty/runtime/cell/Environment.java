@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.SpawnRules;
@@ -91,6 +92,16 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Called for each entry that earlier releases would refuse. */
     default void uses(MarkedFeature feature) {}
+
+    /** Enqueues a notice or a reply behind the earlier messages that have reached this node. Thread-safe. */
+    default void enqueueInOrder(Cell receiver, Envelope element, boolean isReply) {
+        receiver.enqueue(element);
+    }
+
+    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
+    default boolean hasLegacyPeers() {
+        return false;
+    }
 
     /**
      * Reactivates the passivated top-level actor of a path. The callback receives the cell that has the name, or null

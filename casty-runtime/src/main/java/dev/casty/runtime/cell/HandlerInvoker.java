@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
+import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
@@ -463,14 +464,24 @@ final class HandlerInvoker {
         var failure = Supervisor.lastFailure(cell);
         switch (element) {
             case Ask ask -> ask.fail(() -> stoppedException(cell, failure, ask.message()));
-            case Continuation<?, ?> continuation -> cell.deadLetter(continuation.message(), STOPPED);
-            case DeathWatch.Notice notice -> cell.deadLetter(notice.message(), STOPPED);
+            case Continuation<?, ?> continuation -> drop(cell, continuation.message(), "a result for pipeToSelf");
+            case DeathWatch.Notice notice when notice.isUnwatched() -> {}
+            case DeathWatch.Notice notice -> drop(cell, notice.message(), "the notice of a watch");
             case StateMergeRequest versions -> versions.done(stoppedException(cell, failure, versions.message()));
             case Barrier barrier -> barrier.reach();
             case ObservedMessage observed -> cell.deadLetter(observed.message(), STOPPED);
             case Envelope timer -> {}
             default -> cell.deadLetter(element, STOPPED);
         }
+    }
+
+    /** An actor that has stopped normally no longer needs what it has requested for itself, so that isn't logged. */
+    private static void drop(Cell cell, Object message, String kind) {
+        var event = new SystemEvent.DeadLetter(cell.path(), ObservedMessage.unwrap(message), STOPPED);
+        boolean isLoss = Supervisor.lastFailure(cell) != null || cell.hasMoved();
+        cell.environment()
+                .eventBus()
+                .publishDropped(event, cell.actorClass(), isLoss ? "it is " + kind + ", and " + STOPPED : null);
     }
 
     private static ActorStoppedException stoppedException(Cell cell, @Nullable ActorFailure failure, Object message) {

@@ -78,7 +78,7 @@ final class Lifecycle {
                 Dormancy.start(cell);
                 return;
             }
-            var instance = cell.factory().create(cell.environment().provisions());
+            var instance = persistence == null ? create(cell) : persistence.instanceToRecover(() -> create(cell));
             recover(cell, instance);
             // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
             cell.instance(instance);
@@ -113,6 +113,10 @@ final class Lifecycle {
             JfrEvents.restarted(cell.path(), cause);
             cell.publish(new SystemEvent.ActorRestarted(cell.path(), cause, restart.count()));
         }
+    }
+
+    private static Object create(Cell cell) throws Throwable {
+        return cell.factory().create(cell.environment().provisions());
     }
 
     private static void recover(Cell cell, Object instance) {
@@ -236,7 +240,7 @@ final class Lifecycle {
     }
 
     private static Object restore(Cell cell, List<Entry> state) throws Throwable {
-        var instance = cell.factory().create(cell.environment().provisions());
+        var instance = create(cell);
         var persistence = cell.persistence();
         if (persistence != null) {
             persistence.state().restore(instance, state);
@@ -296,8 +300,9 @@ final class Lifecycle {
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }
             if (instance != null) {
-                if (hadEffects) {
-                    Objects.requireNonNull(cell.persistence(), "persistence").beforeStopHook();
+                var persistence = cell.persistence();
+                if (persistence != null) {
+                    persistence.beforeStopHook(hadEffects);
                 }
                 runHook(cell, "@OnStop", instance, () -> cell.type().stop(instance, cell.context()));
             }

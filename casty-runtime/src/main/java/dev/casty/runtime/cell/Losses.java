@@ -31,7 +31,7 @@ final class Losses {
         if (cell.is(CellState.STARTING)) {
             var root = rootOf(cell);
             log.startedByHook(source, cell.actorClass(), message, root.isClustered() || root.isKeyed());
-        } else {
+        } else if (source != Source.WATCH || !cell.type().hasStartHook()) { // such a hook may watch again
             log.startedByHandler(source, cell.actorClass(), message);
         }
     }

@@ -160,9 +160,7 @@ public final class Revalidation {
         if (cold.finishingContinuations > 0) {
             return Tenure.Pin.FINISHING_CALLBACK;
         }
-        return cold.continuations > 0 || cold.effects != null && cold.effects.hasRunningStages()
-                ? Tenure.Pin.AWAITING_CALLBACK
-                : Tenure.Pin.NONE;
+        return cold.continuations > 0 || cold.hasRunningStages() ? Tenure.Pin.AWAITING_CALLBACK : Tenure.Pin.NONE;
     }
 
     /** Called when a tenure has ended. */

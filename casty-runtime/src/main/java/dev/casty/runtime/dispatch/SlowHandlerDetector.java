@@ -147,7 +147,7 @@ final class SlowHandlerDetector {
         }
         var actor = task.toString();
         var activity = message == null
-                ? "a hook or its constructor"
+                ? "its recovery, its constructor or a hook"
                 : message.getClass().getName();
         var since = Instant.now().minus(time).truncatedTo(ChronoUnit.SECONDS);
         pendingLogs.add(() -> LoggerFactory.getLogger(SlowHandlerDetector.class)

@@ -6,6 +6,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.durable.fields.InitialCollections;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.commit.Commit;
@@ -127,6 +128,14 @@ public final class Persistence {
     }
 
     // ---- recovery
+
+    /** See {@link InitialCollections#forRecovery}. */
+    public Object instanceToRecover(InitialCollections.Factory<Object> factory) throws Throwable {
+        var created = factory.create();
+        boolean isFirst =
+                InitialCollections.areUnknown(state.type()) && recovery.load().namesClass();
+        return isFirst ? InitialCollections.forRecovery(state.type(), created, factory) : created;
+    }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
     public List<Restored<?>> recover(Object instance) {
@@ -453,8 +462,8 @@ public final class Persistence {
     }
 
     /** Called before the stop hook, whose write is the last one that can include a snapshot. */
-    public void beforeStopHook() {
-        if (isTombstone()) {
+    public void beforeStopHook(boolean hadEffects) {
+        if (hadEffects && isTombstone()) {
             commit(null, null); // outcomes that were written with the hook's change would begin an incarnation
         }
         stopping = true;

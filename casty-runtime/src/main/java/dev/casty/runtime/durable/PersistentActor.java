@@ -64,6 +64,11 @@ public interface PersistentActor {
     /** Called for each entry that earlier releases would refuse. */
     default void uses(MarkedFeature feature) {}
 
+    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
+    default boolean hasLegacyPeers() {
+        return false;
+    }
+
     /** Called just before a tombstone is written. */
     default void beforeTombstone() {}
 

@@ -5,6 +5,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.spi.Restored;
 import java.util.List;
@@ -196,6 +197,12 @@ public final class StateRecovery {
     /** Whether processes take turns at the journal. */
     public boolean takesTurns() {
         return tenure != null;
+    }
+
+    /** Whether another process is running on the same journal, as during a deployment. */
+    public boolean hasOtherProcesses() {
+        var turns = ReadModels.tenureOf(journal);
+        return turns != null && turns.hasOthers();
     }
 
     /** Called at the end of each turn. */

@@ -250,9 +250,12 @@ final class StateWriter {
         }
     }
 
-    /** Replaces marked entries by a snapshot, which earlier versions can read unless it still needs the marker itself. */
+    /**
+     * Replaces marked entries and new kinds of edits by a snapshot, which earlier versions can read unless it still needs
+     * the marker itself.
+     */
     void dropUnneededMarker(StateTracker<Object> state, Object instance) {
-        if (snapshots.hasNewestMarker()) {
+        if (snapshots.hasNewestMarker() || state.hasNewEdits()) {
             snapshots.cancel();
             snapshots.take(state.isDeleted() ? state::tombstone : state.snapshot(instance), true);
         }

@@ -12,6 +12,7 @@ import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
@@ -482,6 +483,20 @@ final class CellEnvironment implements Environment {
         if (host != null) {
             host.uses(feature);
         }
+    }
+
+    @Override
+    public void enqueueInOrder(Cell receiver, Envelope element, boolean isReply) {
+        if (host == null) {
+            receiver.enqueue(element);
+        } else {
+            host.enqueueInOrder(receiver, isReply, () -> receiver.enqueue(element));
+        }
+    }
+
+    @Override
+    public boolean hasLegacyPeers() {
+        return host != null && host.hasLegacyPeers();
     }
 
     @Override

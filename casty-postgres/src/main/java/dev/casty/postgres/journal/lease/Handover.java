@@ -257,6 +257,7 @@ public final class Handover {
 
     private List<Instance> observeOthers(DatabaseConnection connection) throws SQLException {
         var others = instances.others(connection);
+        tenure.setHasOthers(!others.isEmpty());
         if (others.stream().noneMatch(Instance::isAsking) && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
             resting = Set.of();
         }

@@ -33,7 +33,9 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Collects the codecs that a generated class needs, and generates a nested class with a constant for each.
@@ -43,20 +45,33 @@ import java.util.Set;
  */
 public final class CodecTable {
     /** Truncates the names of codec classes, because file names are limited to 255 bytes. */
-    private static final int MAX_TYPE_NAME = 100;
+    static final int MAX_TYPE_NAME = 100;
 
     private final TypeTable types;
     private final ClassName holder;
     private final KotlinDefaults defaults;
     private final NameAllocator names;
+    private final Function<TypeName, Optional<ClassName>> shared;
     private final Map<TypeName, String> constants = new LinkedHashMap<>();
     private final List<FieldSpec> named = new ArrayList<>();
     private final List<FieldSpec> composed = new ArrayList<>();
     private final Deque<Runnable> unwritten = new ArrayDeque<>();
     private final List<TypeSpec> classes = new ArrayList<>();
 
-    /** {@code holder} is the nested class that will contain the constants, and {@code names} allocates its members. */
-    public CodecTable(TypeTable types, ClassName holder, NameAllocator names, KotlinDefaults defaults) {
+    /**
+     * Creates an empty table.
+     *
+     * @param holder the nested class that will contain the constants
+     * @param names allocates its members
+     * @param shared returns the top-level codec class of a type, if it has one
+     */
+    public CodecTable(
+            TypeTable types,
+            ClassName holder,
+            NameAllocator names,
+            KotlinDefaults defaults,
+            Function<TypeName, Optional<ClassName>> shared) {
+        this.shared = shared;
         this.names = names;
         this.defaults = defaults;
         this.types = types;
@@ -98,17 +113,8 @@ public final class CodecTable {
                         checked(type, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, Erasure.of(plain))));
             case Singleton singleton ->
                 compose(plain, CodeBlock.of("$T.empty(() -> $T.INSTANCE)", RuntimeTypes.CODECS, plain));
-            case Product product -> {
-                var own = nest(plain, type);
-                var data = types.dataClass(type).orElse(null);
-                unwritten.add(() -> classes.add(ProductCodecWriter.write(this, own, plain, product, data)));
-                yield reference(plain);
-            }
-            case Sum sum -> {
-                var own = nest(plain, type);
-                unwritten.add(() -> classes.add(SumCodecWriter.write(this, own, plain, sum)));
-                yield reference(plain);
-            }
+            case Product product -> instantiate(plain, type);
+            case Sum sum -> instantiate(plain, type);
             case Enumeration(var constants) -> compose(plain, enumeration((ClassName) plain, constants));
             case Array(var component) -> compose(plain, array(component));
             case Plain container -> compose(plain, container(container));
@@ -211,13 +217,31 @@ public final class CodecTable {
     }
 
     // private static final Codec<Point> POINT = new PointCodec();
-    private String nest(TypeName type, TypeName declared) {
+    private CodeBlock instantiate(TypeName type, TypeName declared) {
         var name = nameOf(type);
-        var own = names.newName(name.substring(0, Math.min(name.length(), MAX_TYPE_NAME)) + "Codec");
+        var codec = shared.apply(type).orElseGet(() -> {
+            var own = names.newName(name.substring(0, Math.min(name.length(), MAX_TYPE_NAME)) + "Codec");
+            unwritten.add(() ->
+                    classes.add(implement(SourceFile.nestedClass(own), declared).build()));
+            return holder.nestedClass(own);
+        });
         var constant = names.newName(CodecNames.constant(name));
         constants.put(type, constant);
-        named.add(field(type, constant, checked(declared, CodeBlock.of("new $T()", holder.nestedClass(own)))));
-        return own;
+        named.add(field(type, constant, checked(declared, CodeBlock.of("new $T()", codec))));
+        return reference(type);
+    }
+
+    /** Makes a class the codec of a record or a sealed type. */
+    TypeSpec.Builder implement(TypeSpec.Builder codec, TypeName type) {
+        var plain = CodecNames.plain(type);
+        codec.addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.CODEC, plain));
+        if (types.shape(type) instanceof Product product) {
+            ProductCodecWriter.emit(
+                    this, codec, plain, product, types.dataClass(type).orElse(null));
+        } else {
+            SumCodecWriter.emit(this, codec, plain, (Sum) types.shape(type));
+        }
+        return codec;
     }
 
     // Codecs.ofRecord(Money.class, 2, new MoneyCodec())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * expects declaration order, and falls back to matching by name for data from another version.
  */
 final class ProductCodecWriter {
-    private final String name;
+
     private final TypeName type;
     private final List<Component> components;
     private final ValueCode values;
@@ -33,9 +33,8 @@ final class ProductCodecWriter {
     /** Null for a record. */
     private final @Nullable DataClassCode kotlin;
 
-    private ProductCodecWriter(
-            CodecTable codecs, String name, TypeName type, List<Component> components, @Nullable DataClass data) {
-        this.name = name;
+    private ProductCodecWriter(CodecTable codecs, TypeName type, List<Component> components, @Nullable DataClass data) {
+
         this.type = type;
         this.components = components;
         values = new ValueCode(codecs);
@@ -46,20 +45,20 @@ final class ProductCodecWriter {
         kotlin = data == null ? null : new DataClassCode(codecs, type, data, names);
     }
 
-    static TypeSpec write(CodecTable codecs, String name, TypeName type, Product product, @Nullable DataClass data) {
-        return new ProductCodecWriter(codecs, name, type, product.components(), data).write();
+    static void emit(
+            CodecTable codecs, TypeSpec.Builder codec, TypeName type, Product product, @Nullable DataClass data) {
+        new ProductCodecWriter(codecs, type, product.components(), data).emit(codec);
     }
 
     // private static final class PointCodec implements Codec<Point> {
     //     private static final Key X = Key.of("x");
-    private TypeSpec write() {
-        var codec = SourceFile.nestedClass(name).addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.CODEC, type));
+    private void emit(TypeSpec.Builder codec) {
         for (var each : components) {
             codec.addField(SourceFile.constant(RuntimeTypes.KEY, key(each))
                     .initializer("$T.of($S)", RuntimeTypes.KEY, each.stableName())
                     .build());
         }
-        return codec.addMethod(writeMethod()).addMethod(readMethod()).build();
+        codec.addMethod(writeMethod()).addMethod(readMethod());
     }
 
     private String key(Component component) {

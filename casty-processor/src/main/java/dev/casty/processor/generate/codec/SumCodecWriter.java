@@ -27,7 +27,7 @@ import java.util.Set;
  */
 final class SumCodecWriter {
     private final CodecTable codecs;
-    private final String name;
+
     private final TypeName type;
     private final List<Case> cases = new ArrayList<>();
 
@@ -50,9 +50,9 @@ final class SumCodecWriter {
         }
     }
 
-    private SumCodecWriter(CodecTable codecs, String name, TypeName type, Sum sum) {
+    private SumCodecWriter(CodecTable codecs, TypeName type, Sum sum) {
         this.codecs = codecs;
-        this.name = name;
+
         this.type = type;
         var constants = new NameAllocator();
         var labels = sum.alternatives().stream().map(Alternative::stableName).toList();
@@ -66,20 +66,19 @@ final class SumCodecWriter {
         }
     }
 
-    static TypeSpec write(CodecTable codecs, String name, TypeName type, Sum sum) {
-        return new SumCodecWriter(codecs, name, type, sum).write();
+    static void emit(CodecTable codecs, TypeSpec.Builder codec, TypeName type, Sum sum) {
+        new SumCodecWriter(codecs, type, sum).emit(codec);
     }
 
     // private static final class ShapeCodec implements Codec<Shape> {
     //     private static final Key CIRCLE = Key.of("Circle");
-    private TypeSpec write() {
-        var codec = SourceFile.nestedClass(name).addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.CODEC, type));
+    private void emit(TypeSpec.Builder codec) {
         for (var each : cases) {
             each.keys()
                     .forEach((constant, key) -> codec.addField(SourceFile.constant(
                             RuntimeTypes.KEY, constant, CodeBlock.of("$T.of($S)", RuntimeTypes.KEY, key))));
         }
-        return codec.addMethod(writeMethod()).addMethod(readMethod()).build();
+        codec.addMethod(writeMethod()).addMethod(readMethod());
     }
 
     // @Override

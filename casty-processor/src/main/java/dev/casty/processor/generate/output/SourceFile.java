@@ -9,6 +9,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,8 +38,13 @@ public final class SourceFile {
     // @SuppressWarnings("deprecation")
     // final class CartRef {
     public TypeSpec.Builder classBuilder(ClassName name) {
+        return classBuilder(name, owner.origin());
+    }
+
+    /** Starts a class in the owner's package that originates from another declaration. */
+    public TypeSpec.Builder classBuilder(ClassName name, Origin origin) {
         var type = TypeSpec.classBuilder(name)
-                .addOriginatingElement(owner.origin().element())
+                .addOriginatingElement(origin.element())
                 .addAnnotation(AnnotationSpec.builder(RuntimeTypes.GENERATED)
                         .addMember("value", "$S", "dev.casty.processor")
                         .build())

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Generates the code that detects changes to a durable actor's fields, and that serializes and restores them. */
@@ -54,13 +55,21 @@ final class FieldStateWriter {
         }
         if (fields.stream().anyMatch(each -> trackedAs(each).isPresent())) {
             state.addMethod(recorded());
+            new CollectionTraitsWriter(codecs.types(), fields).emit(state);
         }
         if (fields.stream().anyMatch(this::mayNeedComparator)) {
             state.addMethod(dependsOnInitialOrder());
         }
         state.addMethod(each(perField("write", TypeName.VOID).addParameter(RuntimeTypes.PACKER, "out"), this::writeOf));
-        state.addMethod(rejectingNull(
-                each(perField("read", TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in"), this::readOf)));
+        state.addMethod(read("read", Set.of(Sharing.FROM_CONSTRUCTOR)));
+        if (fields.stream().anyMatch(each -> each.sharing() == Sharing.POSSIBLE)) {
+            state.addMethod(read("readInPlace", Set.of(Sharing.FROM_CONSTRUCTOR, Sharing.POSSIBLE)));
+        }
+    }
+
+    private MethodSpec read(String name, Set<Sharing> inPlace) {
+        var method = perField(name, TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in");
+        return rejectingNull(each(method, field -> readOf(field, inPlace.contains(field.sharing()))));
     }
 
     // if (field == 0 && actor.name == null) {
@@ -169,7 +178,6 @@ final class FieldStateWriter {
                 .build();
     }
 
-    /** Even a field that is now stored whole may have edits in the journal from an earlier version of the class. */
     private CodeBlock recorded(Field field, ClassName as) {
         var value = fieldAccess(field);
         var arguments = ((Plain) codecs.types().shape(field.type())).arguments();
@@ -178,7 +186,7 @@ final class FieldStateWriter {
                 as.simpleName().toLowerCase(Locale.ROOT),
                 ValueCode.asPlain(field.type(), value),
                 arguments.stream().map(codecs::codec).collect(CodeBlock.joining(", ")));
-        return Detection.of(codecs.types(), field) == Detection.EDITS
+        return Detection.isWrapped(codecs.types(), field)
                 ? CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), recorded))
                 : recorded;
     }
@@ -255,7 +263,7 @@ final class FieldStateWriter {
     //         case 0 -> refill(actor.items, in, Encoding.MAP_OF_STRING_TO_DOUBLE);
     //         case 1 -> actor.lines = refilled(actor.lines, in.unpackNullable(Encoding.LIST_OF_LINE));
     //         case 2 -> actor.checkouts = in.unpackInt();
-    private CodeBlock readOf(Field field) {
+    private CodeBlock readOf(Field field, boolean isInPlace) {
         var value = fieldAccess(field);
         var kept = ValueCode.asPlain(field.type(), value);
         if (isRefilled(field)) {
@@ -264,14 +272,14 @@ final class FieldStateWriter {
         if (!isCollection(field)) {
             return CodeBlock.of("$L = $L", value, values.read(field.type()));
         }
-        var inPlace = field.sharing() == Sharing.FROM_CONSTRUCTOR ? "InPlace" : "";
+        var inPlace = isInPlace ? "InPlace" : "";
         var refilled = CodeBlock.of("refilled$L($L, in.unpackNullable($L))", inPlace, kept, codecs.codec(field.type()));
         if (mayNeedComparator(field)) {
             refilled = CodeBlock.of(
                     "(dependsOnInitialOrder(actor, field)$W? sortedLike($L, in.unpackNullable($L), $L)$W: $L)",
                     kept,
                     refillCodec(field),
-                    !inPlace.isEmpty(),
+                    isInPlace,
                     refilled);
         }
         return CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), refilled));

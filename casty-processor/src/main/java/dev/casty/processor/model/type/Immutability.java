@@ -13,8 +13,9 @@ import dev.casty.processor.model.type.TypeShape.Reference;
 import dev.casty.processor.model.type.TypeShape.Singleton;
 import dev.casty.processor.model.type.TypeShape.Sum;
 import dev.casty.processor.model.type.TypeShape.TypedRecipient;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a type is deeply immutable, so that a field of that type changes only by assignment. Immutable types
@@ -27,9 +28,11 @@ import java.util.Set;
 public final class Immutability {
     private final TypeTable types;
     private final boolean withRefs;
-    private final Set<TypeName> seen = new HashSet<>();
+    private final Set<String> collections;
+    private final Set<TypeName> seen = new LinkedHashSet<>();
 
-    private Immutability(TypeTable types, boolean withRefs) {
+    private Immutability(TypeTable types, boolean withRefs, String... collections) {
+        this.collections = Set.of(collections);
         this.types = types;
         this.withRefs = withRefs;
     }
@@ -41,6 +44,30 @@ public final class Immutability {
     /** Returns whether values are immutable and distinct values have distinct encodings. */
     public static boolean isKey(TypeTable types, TypeName type) {
         return new Immutability(types, false).holds(type);
+    }
+
+    /** Like {@link #isKey}, for values whose lists are immutable at run time. Equal sets may differ in their encoding. */
+    public static boolean mayBeKey(TypeTable types, TypeName type) {
+        return new Immutability(types, false, "List").holds(type);
+    }
+
+    /** Returns whether a value is immutable if the collections in it are, which only shows at run time. */
+    public static boolean mayBeImmutable(TypeTable types, TypeName type, boolean withRefs) {
+        return withCollections(types, withRefs).holds(type);
+    }
+
+    /** Returns the records in a type that {@link #mayBeImmutable} whose accessors lead to a collection. */
+    public static Stream<TypeName> recordsWithCollections(TypeTable types, TypeName type) {
+        var check = withCollections(types, true);
+        check.holds(type);
+        return check.seen.stream()
+                .filter(each -> types.shape(each) instanceof Product
+                        && types.dataClass(each).isEmpty()
+                        && !isImmutable(types, each));
+    }
+
+    private static Immutability withCollections(TypeTable types, boolean withRefs) {
+        return new Immutability(types, withRefs, "List", "Set", "Map", "Collection", "SequencedCollection");
     }
 
     /** A recursive type is immutable if the rest of it is. */
@@ -69,10 +96,14 @@ public final class Immutability {
     /** A verified property is not serialized, but a change to it must still cause the write that verifies it. */
     private boolean holds(DataClass data) {
         return data.properties().stream().noneMatch(Property::isMutable)
-                && data.derived().stream().allMatch(each -> !each.isVerified(types) || holds(each.type()));
+                && data.derived().stream()
+                        .allMatch(each -> !each.isVerified(types)
+                                || (collections.isEmpty() ? holds(each.type()) : isImmutable(types, each.type())));
     }
 
-    private static boolean isValue(ClassName name) {
-        return JdkTypes.isValue(name) || JdkTypes.isOptional(name);
+    private boolean isValue(ClassName name) {
+        return JdkTypes.isValue(name)
+                || JdkTypes.isOptional(name)
+                || JdkTypes.isCollection(name) && collections.contains(name.simpleName());
     }
 }

@@ -81,6 +81,7 @@ public final class JdkTypes {
     private static final ClassName LIST = ClassName.get("java.util", "List");
     private static final ClassName SET = ClassName.get("java.util", "Set");
     private static final ClassName DEQUE = ClassName.get("java.util", "Deque");
+    public static final ClassName COLLECTION = ClassName.get("java.util", "Collection");
     private static final ClassName OPTIONAL = ClassName.get("java.util", "Optional");
 
     private JdkTypes() {}
@@ -120,20 +121,26 @@ public final class JdkTypes {
         return isCollection(name) && name.simpleName().matches(".*(List|Deque)|Queue|(Linked|Sequenced).*");
     }
 
-    /** Returns whether the type is {@code Map} or {@code Set}, which identify their entries by key. */
+    /** Returns whether the type is a map or a set, which identify their entries by key. */
     public static boolean isKeyed(ClassName name) {
-        return name.equals(MAP) || name.equals(SET);
+        return trackedAs(name)
+                .filter(each -> each.equals(MAP) || each.equals(SET))
+                .isPresent();
     }
 
-    /** Returns which of {@code Map}, {@code List}, {@code Set} and {@code Deque} tracks edits to this type, if any. */
+    /** Returns the interface that names the recorder's method for a collection or map; empty for any other type. */
     public static Optional<ClassName> trackedAs(ClassName name) {
-        var simpleName = name.simpleName();
-        if (!isContainer(name)) {
-            return Optional.empty();
-        }
-        return Stream.of(MAP, LIST, SET, DEQUE)
-                .filter(each -> simpleName.endsWith(each.simpleName()))
-                .findFirst();
+        return !isCollection(name)
+                ? Optional.empty()
+                : Stream.of(MAP, LIST, SET, DEQUE)
+                        .filter(each -> name.simpleName().endsWith(each.simpleName()))
+                        .findFirst()
+                        .or(() -> Optional.of(COLLECTION));
+    }
+
+    /** Returns whether a field of this type can hold one of the wrappers that track edits. */
+    public static boolean isWrappable(ClassName name) {
+        return isCollection(name) && name.simpleName().matches("Map|List|Set|Deque|Queue|(Sequenced)?Collection");
     }
 
     public static boolean isOptional(ClassName name) {

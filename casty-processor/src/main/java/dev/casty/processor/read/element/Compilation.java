@@ -96,12 +96,16 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
         if (!SourceVersion.isIdentifier(name.simpleName())) {
             return new GeneratedName(name, State.INVALID);
         }
-        var existing = elements.getTypeElement(elements.getModuleOf(owner), name.canonicalName());
-        // A generated class file from an earlier compilation is about to be replaced, so it is no conflict.
-        var isHandwritten =
-                existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
         return new GeneratedName(
-                name, isHandwritten || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
+                name,
+                isHandwritten(name, owner) || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
+    }
+
+    /** Returns whether the module of {@code user} already has a class with this name. */
+    public boolean isHandwritten(ClassName name, Element user) {
+        var existing = elements.getTypeElement(elements.getModuleOf(user), name.canonicalName());
+        // A generated class file from an earlier compilation is about to be replaced, so it is no conflict.
+        return existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
 
-/** The source of the methods of a saga, or of a class that it uses. There is none under ECJ, and none for a Kotlin class, whose stub has no bodies. */
+/** The source of the methods of a saga, or of a class that it uses. There is none for a Kotlin class, whose stub has no bodies. */
 public final class SagaSource {
     private final List<SourceMember> methods;
     private final NameScope scope;

@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.ask;
 import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Dispatcher;
@@ -44,9 +45,17 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     /** Whether the calling durable actor is still holding the request back. */
     private volatile boolean held;
 
+    private final @Nullable HostedActor caller;
+
     /** Creates an ask whose timeout has not started yet. */
     public FutureAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
         super(message, asked, system);
+        caller = !(asked instanceof HostedActor) && Runner.currentTask() instanceof HostedActor actor ? actor : null;
+    }
+
+    @Override
+    public @Nullable HostedActor caller() {
+        return caller;
     }
 
     /** A listener that runs on the thread that sets the outcome. It must be short, and must not run user code. */

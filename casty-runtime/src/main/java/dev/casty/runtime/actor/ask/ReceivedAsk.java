@@ -35,10 +35,10 @@ public final class ReceivedAsk extends Ask {
      */
     @Override
     protected void onOutcome(@Nullable Listener listener) {
-        if (Runner.current() != null || isNonDurable()) {
-            sendOutcome();
-        } else {
+        if (Runner.current() == null && !isNonDurable()) {
             asker.execute(this::sendOutcome);
+        } else if (!asker.delay(this::sendOutcome)) {
+            sendOutcome();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.casty.AskException;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.RemoteCaller;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,11 @@ public final class RequestAttempt extends Ask {
     public interface Caller {
         /** Returns the time left until the caller's timeout. */
         long nanosLeft();
+
+        /** See {@link Ask#caller}. */
+        default @Nullable HostedActor actor() {
+            return null;
+        }
 
         /** Called once, on any thread; must be short. */
         void onOutcome(RequestAttempt attempt, @Nullable Object reply, @Nullable Throwable failure);
@@ -59,6 +65,11 @@ public final class RequestAttempt extends Ask {
     @Override
     public RequestTag tag() {
         return tag;
+    }
+
+    @Override
+    public @Nullable HostedActor caller() {
+        return caller.actor();
     }
 
     /** Returns the lookup, which is started unless the sender's thread or the receiver's has already done that. */

@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.time.ExponentialBackoff;
@@ -77,6 +78,11 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
 
     private Ask ask() {
         return Objects.requireNonNull(ask, "ask");
+    }
+
+    @Override
+    public @Nullable HostedActor actor() {
+        return ask().caller();
     }
 
     private void attempt() {

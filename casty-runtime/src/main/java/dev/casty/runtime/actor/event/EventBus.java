@@ -94,6 +94,14 @@ public final class EventBus implements Events {
         notify(event, null);
     }
 
+    /** Publishes a dead letter, and logs it only if there is a reason to log. */
+    public void publishDropped(SystemEvent.DeadLetter event, Class<?> actor, @Nullable String loggedReason) {
+        if (loggedReason != null) {
+            log(event.path(), () -> log.log(new SystemEvent.DeadLetter(event.path(), event.message(), loggedReason)));
+        }
+        notify(event, actor);
+    }
+
     /** Publishes the dead letter of a delivery, a reply or a reminder, which is always logged as a warning. */
     public void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor) {
         publishDeadEffect(

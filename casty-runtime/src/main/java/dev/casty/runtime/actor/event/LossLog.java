@@ -97,7 +97,10 @@ public final class LossLog {
             log.warn(
                     LossLog.class,
                     SystemEventLog.oneLine(path) + " has lost its " + source.noun + " for " + Descriptions.name(message)
-                            + ", because " + reason + ". " + source.advice
+                            + ", because " + reason + ". "
+                            + (usage.isStartedByHook && source == Source.WATCH
+                                    ? "Its start hook can watch again at its next activation"
+                                    : source.advice)
                             + ". This is logged once a minute for each actor class and message"
                             + (suppressed == 0 ? "" : "; " + suppressed + " more were lost since the last line"));
         }

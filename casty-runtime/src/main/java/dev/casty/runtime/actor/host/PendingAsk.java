@@ -30,6 +30,11 @@ public interface PendingAsk extends ReplyTo<Object> {
         return Map.of();
     }
 
+    /** Returns the actor that has asked another node without blocking, and so may get the reply as a message. */
+    default @Nullable HostedActor caller() {
+        return null;
+    }
+
     /** Returns the receiver. */
     ActorEndpoint asked();
 

@@ -8,6 +8,9 @@ public interface RemoteCaller {
     /** Returns the time left until the caller's timeout. Thread-safe. */
     long nanosLeft();
 
+    /** Queues a task behind the messages to the caller that are still on this node. Returns false if there are none. */
+    boolean delay(Runnable task);
+
     /** Runs a task asynchronously on a thread that may run user code and block on backpressure. Thread-safe. */
     void execute(Runnable task);
 

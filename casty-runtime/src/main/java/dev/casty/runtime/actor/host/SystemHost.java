@@ -72,6 +72,19 @@ public interface SystemHost {
     /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */
     default void uses(MarkedFeature feature) {}
 
+    /**
+     * Runs a task that enqueues a notice or a reply, once the earlier messages that have reached this node are in the
+     * actor's mailbox. Thread-safe.
+     */
+    default void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {
+        enqueue.run();
+    }
+
+    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
+    default boolean hasLegacyPeers() {
+        return false;
+    }
+
     ShardedStates shardedStates();
 
     /**

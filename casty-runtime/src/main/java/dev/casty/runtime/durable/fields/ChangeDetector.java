@@ -9,6 +9,7 @@ import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.spi.Restored;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeDetector<A> {
     private final TrackedState<A> state;
+    private final BooleanSupplier hasLegacyPeers;
 
-    ChangeDetector(TrackedState<A> state) {
+    ChangeDetector(TrackedState<A> state, BooleanSupplier hasLegacyPeers) {
+        this.hasLegacyPeers = hasLegacyPeers;
         this.state = state;
     }
 
@@ -95,7 +98,9 @@ final class ChangeDetector<A> {
             var change = state.fields.get(field).change(actor);
             if (change != null) {
                 changes = changes == null ? new FieldChange[state.fields.size()] : changes;
-                changes[field] = change;
+                changes[field] = change.isLegacy() || !hasLegacyPeers.getAsBoolean()
+                        ? change
+                        : state.fields.get(field).encodeFully(actor);
             }
         }
         state.recorder.reset();

@@ -1,117 +1,375 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.codec.Codec;
+import dev.casty.codec.Packer;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.tracked.EditRecorder;
+import dev.casty.runtime.durable.tracked.OrderMarks;
 import dev.casty.runtime.durable.tracked.TrackedCollection;
-import dev.casty.spi.Recorder;
+import dev.casty.runtime.durable.tracked.compared.Difference;
+import dev.casty.runtime.durable.tracked.compared.Elements;
+import dev.casty.runtime.durable.tracked.compared.FieldContents;
+import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
+import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects changes to a collection field by wrapping the collection so that it logs its own edits.
+ * Detects the changes to a collection field, so that only the changed elements are written. It uses the cheapest of
+ * three methods that can't miss a change:
  *
- * <p>Normally only the edits are written. The whole collection is written the first time, when the field is assigned
- * another collection, when the collection came from a field of another type, and when the edits outnumber its elements.
- * The tracker keeps no copy of the value, which exists only in the actor and in the journal. A collection that can't be
- * tracked reliably is encoded after every handler instead.
+ * <ol>
+ *   <li>A wrapper logs the edits, if the field has kept its wrapper and all elements are immutable. This needs no copy.
+ *   <li>A small collection is encoded, and compared with its last {@link #encoding} like any other mutable value.
+ *   <li>Otherwise the elements are compared with a shallow copy, the {@link #baseline}.
+ * </ol>
+ *
+ * <p>The whole collection is written the first time, when its type or its ordering changes, and when the edits
+ * outnumber its elements.
  */
 final class CollectionTracker<A> extends MutableValueTracker<A> {
+
+    /** Up to this size, writing the whole collection is about as cheap as finding the edits. */
+    private static final int MAX_SMALL_BYTES = 512;
+
+    /** How many changes keep the baseline after the log was insufficient, which is likely to happen again. */
+    private static final short RETAINED_CHANGES = 256;
+
     private final EditRecorder recorder;
+    private final boolean isWrapped;
+
+    /** The value of the field at the last commit. */
     private @Nullable Object collection;
-    /** Whether the collection encodes its elements with another field's codec. */
+
+    private @Nullable Elements baseline;
+    private short retainedChanges;
+
+    /** The comparison behind the change that was detected last, until that is accepted. */
+    private @Nullable Comparison pending;
+
+    /** Created on first use. */
+    private @Nullable ElementEncoder elements;
+
+    /** Whether the wrapper encodes its elements with another field's codec. */
     private boolean hasForeignCodec;
+
+    /** Whether the journal has other bytes or another order than the baseline, so that edits might not apply. */
+    private boolean differsFromJournal;
+
+    private boolean hasLegacyEdits;
+    private boolean hasNewEdits;
+    private boolean hasOrderMark;
+    private boolean isSortedByRecovery;
+    private boolean refillsInPlace;
+
+    private record Comparison(FieldChange change, Elements next, int mutations) {}
 
     CollectionTracker(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
         super(type, field, encoder);
         this.recorder = recorder;
+        isWrapped = type.isWrappable(field) && type.mayHaveImmutableElements(field);
+    }
+
+    /** Whether the declared type guarantees that a wrapper sees every change. */
+    private boolean hasValueElements() {
+        return type.detection(field) == Detection.EDITS;
+    }
+
+    private ElementEncoder elements() {
+        var known = elements == null
+                ? new ElementEncoder(encoder, recorder.watch(), type.mayHaveImmutableElements(field))
+                : elements;
+        elements = known;
+        return known;
+    }
+
+    private FieldContents contents(A actor) {
+        return FieldContents.of(type, actor, field);
+    }
+
+    /** Returns the value of the field, after wrapping it if necessary. */
+    private @Nullable Object current(A actor) {
+        if (hasValueElements()) {
+            return type.recorded(actor, field, recorder);
+        }
+        // An EnumMap is short, and its copy constructor would reject an empty wrapper.
+        var value = contents(actor).collection();
+        return isWrapped && !(value instanceof EnumMap) ? type.recorded(actor, field, recorder) : value;
+    }
+
+    /** Returns the wrapper that has logged the edits since the last commit, or null if there is none. */
+    private @Nullable TrackedCollection log() {
+        // A field that is declared as a Collection may hold the set of another field.
+        boolean isOwn = isWrapped && (hasLegacyEdits || !(collection instanceof Set));
+        return isOwn && collection instanceof TrackedCollection tracked ? tracked : null;
+    }
+
+    // ---- recovery
+
+    @Override
+    void initialize(A actor, @Nullable StoredField stored) {
+        refillsInPlace = type.mayBeShared(field) && InitialCollections.claim(this, actor, stored != null);
+        super.initialize(actor, stored);
+        var contents = contents(actor);
+        hasLegacyEdits = contents.hasLegacyEdits();
+        isSortedByRecovery = contents.isSorted();
+        collection = null;
     }
 
     @Override
-    void takeBaseline(A actor) {
-        collection = type.recorded(actor, field, recorder);
-        hasForeignCodec = recorder.hasForeignCodec();
-        if (collection instanceof TrackedCollection tracked) {
-            tracked.resetEdits();
-            encoding = null;
-        } else {
-            super.takeBaseline(actor);
+    void assign(A actor, StoredField stored) {
+        if (stored.edits.isEmpty() || !hasValueElements() || !tryReplay(actor, stored)) {
+            super.assign(actor, stored);
         }
     }
+
+    /** Replays edits straight into the field, which saves encoding and decoding the result. */
+    private boolean tryReplay(A actor, StoredField stored) {
+        try {
+            type.recorded(actor, field, stored.replay(encoder, true));
+            return true;
+        } catch (RuntimeException e) { // the general way either succeeds or reports it
+            return false;
+        }
+    }
+
+    @Override
+    void read(A actor, byte[] value) {
+        var in = hasValueElements() ? encoder.reader(value) : elements().reader(value);
+        if (refillsInPlace) {
+            type.readInPlace(actor, field, in);
+        } else {
+            type.read(actor, field, in);
+        }
+    }
+
+    @Override
+    void onNewEdits() {
+        hasNewEdits = true;
+    }
+
+    @Override
+    boolean hasNewEdits() {
+        return hasNewEdits;
+    }
+
+    @Override
+    boolean isSelfContained() {
+        return !hasValueElements() && encoding != null;
+    }
+
+    @Override
+    void startTracking(A actor, @Nullable StoredField stored) {
+        follow(actor);
+        encoding = null;
+        baseline = null;
+        if (log() != null && hasValueElements()) {
+            differsFromJournal |= hasNewEdits;
+            if (stored != null && stored.bytes() > MAX_SMALL_BYTES) {
+                hasOrderMark = OrderMarks.isAt(stored.value, 0);
+                baseline = Elements.of(contents(actor), elements()).settled();
+            }
+        } else {
+            examine(actor, stored);
+        }
+    }
+
+    /** Encodes all elements, to find the mutable ones. */
+    private void examine(A actor, @Nullable StoredField stored) {
+        elements().examined(elements().mutations());
+        var whole =
+                elements().encode(out -> type.write(actor, field, out.ofField()), stored == null ? null : stored.value);
+        if (whole.length <= MAX_SMALL_BYTES) {
+            encoding = whole;
+            return;
+        }
+        hasOrderMark = OrderMarks.isAt(whole, 0);
+        var next = Elements.of(contents(actor), elements());
+        if (log() == null || elements().wasMutable()) {
+            var journal = stored == null ? Optional.<byte[]>empty() : stored.wholeIfPossible();
+            differsFromJournal |= !next.matches(journal.orElse(whole))
+                    || journal.isEmpty()
+                    || OrderMarks.isAt(journal.get(), 0) != hasOrderMark;
+        }
+        baseline = next.settled();
+    }
+
+    /** Makes the field's current collection the one whose edits count. */
+    private void follow(A actor) {
+        pending = null;
+        moveTo(current(actor));
+        var log = log();
+        if (log != null) {
+            log.resetEdits();
+        }
+    }
+
+    private void moveTo(@Nullable Object current) {
+        refillsInPlace &= collection == null || current == collection;
+        collection = current;
+        hasForeignCodec = recorder.hasForeignCodec();
+    }
+
+    // ---- change detection
 
     @Override
     @Nullable
     FieldChange detect(A actor) {
-        var current = type.recorded(actor, field, recorder);
-        if (!(current instanceof TrackedCollection tracked)) {
-            return super.detect(actor);
+        var current = current(actor);
+        if (encoding != null) {
+            var change = super.detect(actor);
+            if (change == null) {
+                moveTo(current);
+            }
+            return change;
         }
-        boolean isWritable = isEditable() && !recorder.hasForeignCodec();
-        if (current != collection || tracked.needsFullWrite() || tracked.isEdited() && !isWritable) {
-            return new FieldChange(encode(actor), false);
+        var log = current == collection ? log() : null;
+        boolean isLogComplete =
+                (baseline == null || baseline.isImmutable()) && (elements == null || !elements.isStale());
+        if (log != null && isLogComplete && !log.isEdited()) {
+            return null;
         }
-        return tracked.isEdited() ? edits(actor, tracked) : null;
+        var logged = log == null || baseline != null && retainedChanges > 0 ? null : logged(actor, log);
+        if (logged != null
+                && isLogComplete
+                && (hasValueElements() || !elements().wasMutable())) {
+            return logged;
+        }
+        if (log == null || !isLogComplete || retainedChanges == 0 && !log.needsFullWrite() && isEditable()) {
+            retainedChanges = isEmpty(collection) ? 0 : RETAINED_CHANGES;
+        }
+        if (baseline != null && current != null) {
+            return compare(actor, baseline, null);
+        }
+        // The log has the structure, so only the mutable elements are missing. Those of a set are also its keys.
+        return logged == null || current instanceof Set && log != null && log.isEdited()
+                ? encodeWhole(actor)
+                : compare(
+                        actor,
+                        Elements.of(contents(actor), elements()).withUnknownValues(),
+                        log != null && log.isEdited() ? logged : null);
+    }
+
+    private static boolean isEmpty(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map.isEmpty() : value == null || ((Collection<?>) value).isEmpty();
+    }
+
+    /** Returns the logged edits, or null if they can't be written. */
+    private @Nullable FieldChange logged(A actor, TrackedCollection log) {
+        if (log.needsFullWrite() || log.isEdited() && (hasForeignCodec || differsFromJournal || !isEditable())) {
+            return null;
+        }
+        try {
+            return hasValueElements()
+                    ? new FieldChange(encoder.encode(log::writeEdits), true)
+                    : new FieldChange(elements().encode(log::writeEdits, null), true, hasLegacyEdits);
+        } catch (ClassCastException e) { // a removal was given an equal object of another class
+            return null;
+        }
+    }
+
+    /** Returns the change since a baseline, to which the {@code earlier} edits lead if there are any. */
+    private @Nullable FieldChange compare(A actor, Elements before, @Nullable FieldChange earlier) {
+        int mutations = elements().mutations();
+        var contents = contents(actor);
+        var next = Elements.of(contents, elements());
+        // Edits leave a sorted collection unsorted in the journal.
+        boolean losesOrder = contents.collection() != collection && contents.isSorted() && !isSortedByRecovery;
+        if (losesOrder || !next.canFollow(before)) {
+            return encodeWhole(actor);
+        }
+        var change = switch (next.since(before)) {
+            case Difference.None none -> earlier;
+            case Difference.Edits edits when isEditable() && !differsFromJournal -> append(earlier, edits);
+            default -> new FieldChange(marked(encoder.encode(next::write), hasOrderMark), false);
+        };
+        SlowFieldLog.compares(this, next, log() != null);
+        if (change == null) {
+            moveTo(contents.collection());
+            adopt(next, mutations);
+            retainedChanges = (short) Math.max(1, retainedChanges); // the log may have edits that are in the baseline
+        } else {
+            pending = new Comparison(change, next, mutations);
+        }
+        return change;
+    }
+
+    private FieldChange append(@Nullable FieldChange earlier, Difference.Edits edits) {
+        var encoded = encoder.encode(edits.writer());
+        return new FieldChange(
+                earlier == null ? encoded : encoder.concat(earlier.value(), encoded), true, edits.isLegacy());
+    }
+
+    private FieldChange encodeWhole(A actor) {
+        return new FieldChange(encode(actor), false);
+    }
+
+    private static byte[] marked(byte[] whole, boolean hasMark) {
+        return hasMark ? OrderMarks.marked(whole) : whole;
+    }
+
+    private void adopt(Elements next, int mutations) {
+        baseline = next.settled();
+        elements().examined(mutations);
+    }
+
+    @Override
+    void takeBaseline(A actor, FieldChange change) {
+        var comparison = pending != null && pending.change == change ? pending : null;
+        hasNewEdits = change.isEdits() && (hasNewEdits || !change.isLegacy());
+        differsFromJournal = false;
+        retainedChanges = (short) Math.max(0, retainedChanges - 1);
+        follow(actor);
+        encoding = null;
+        baseline = null;
+        if (change.isEdits() || comparison != null && change.value().length > MAX_SMALL_BYTES) {
+            if (comparison != null) {
+                adopt(comparison.next, comparison.mutations);
+            }
+        } else if (change.value().length <= MAX_SMALL_BYTES && !hasValueElements()) {
+            encoding = change.value();
+        } else {
+            startTracking(actor, new StoredField(change.value(), signature()));
+        }
     }
 
     /** Puts the original collection back first, so that one that the handler has assigned is not overwritten. */
     @Override
     void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
-        type.recorded(actor, field, new Assignment(collection));
+        type.recorded(actor, field, new FieldAssignment(collection));
         if (isChanged(actor)) {
+            var before = baseline;
+            refillsInPlace &= current(actor) == collection;
             super.rollBack(actor, whole, laterEdits);
+            differsFromJournal |= before != null && baseline != null && !baseline.canFollow(before);
         }
     }
 
     @Override
     boolean holdsSequence() {
-        return collection instanceof List || collection instanceof Deque;
+        return hasValueElements() && (collection instanceof List || collection instanceof Deque);
     }
 
     @Override
     Copy copy(A actor) {
-        if (collection instanceof TrackedCollection tracked && !hasForeignCodec) {
-            var copy = tracked.copy();
-            return encoder -> encoder.encode(out -> copy.accept(out.ofField()));
+        var log = log();
+        if (encoding != null || baseline == null && (log == null || hasForeignCodec)) {
+            return super.copy(actor);
         }
-        return super.copy(actor);
-    }
-
-    private FieldChange edits(A actor, TrackedCollection tracked) {
-        try {
-            return new FieldChange(encoder.encode(tracked::writeEdits), true);
-        } catch (ClassCastException e) {
-            // A removal was given an object that equals an element but is of another class.
-            return new FieldChange(encode(actor), false);
-        }
-    }
-
-    /** Assigns a collection to the field, which a {@link StateType} only does with the result of a recorder. */
-    @SuppressWarnings("unchecked") // the collection was taken from the same field
-    private record Assignment(@Nullable Object collection) implements Recorder {
-        @Override
-        public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
-                @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
-            return (Map<K, V>) collection;
-        }
-
-        @Override
-        public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
-            return (List<E>) collection;
-        }
-
-        @Override
-        public <E extends @Nullable Object> @Nullable Set<E> set(@Nullable Set<E> set, Codec<E> element) {
-            return (Set<E>) collection;
-        }
-
-        @Override
-        public <E extends @Nullable Object> @Nullable Deque<E> deque(@Nullable Deque<E> deque, Codec<E> element) {
-            return (Deque<E>) collection;
-        }
+        boolean needsMark = baseline != null && hasOrderMark;
+        Consumer<Packer> contents = baseline != null
+                ? baseline::write
+                : Objects.requireNonNull(log, "log").copy();
+        var writer = elements == null ? contents : elements.guarded(contents);
+        return encoder -> marked(encoder.encode(out -> writer.accept(out.ofField())), needsMark);
     }
 }

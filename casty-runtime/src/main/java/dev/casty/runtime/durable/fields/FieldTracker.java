@@ -8,7 +8,6 @@ import dev.casty.runtime.durable.raw.Placeholders;
 import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditRecorder;
-import dev.casty.runtime.durable.tracked.EditReplay;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
@@ -51,7 +50,10 @@ abstract class FieldTracker<A> {
             case BITS -> new PrimitiveTracker<>(type, field, encoder);
             case IDENTITY -> new ImmutableValueTracker<>(type, field, encoder);
             case EDITS -> new CollectionTracker<>(type, field, encoder, recorder);
-            case ENCODING -> new MutableValueTracker<>(type, field, encoder);
+            case ENCODING ->
+                type.isCollection(field)
+                        ? new CollectionTracker<>(type, field, encoder, recorder)
+                        : new MutableValueTracker<>(type, field, encoder);
         };
     }
 
@@ -111,29 +113,25 @@ abstract class FieldTracker<A> {
 
     /** Returns the loaded value if another type has written it, or else null. The field must not be restored yet. */
     final @Nullable StoredField loadedAsOtherType() {
-        if (encoding == null || storedSignature == null || !hasNewSignature()) {
-            return null;
-        }
-        var loaded = new StoredField(encoding, storedSignature);
-        loaded.edits.addAll(edits == null ? List.of() : edits);
-        return loaded;
+        return hasNewSignature() ? loaded() : null;
+    }
+
+    private @Nullable StoredField loaded() {
+        return encoding == null || storedSignature == null
+                ? null
+                : new StoredField(encoding, edits == null ? List.of() : edits, storedSignature);
     }
 
     /** Sets the field of a new instance to the loaded value, and starts tracking it. */
     final void restore(A actor) {
         checkSignature();
         hasInitialOrder |= type.dependsOnInitialOrder(actor, field);
+        var loaded = loaded();
         try {
-            if (edits != null) {
-                replay(actor, encoding, edits);
-                edits = null;
-                encoding = null;
-            } else if (encoding != null && storedSignature != null) {
-                Placeholders.read(encoding, storedSignature, signature(), value -> {
-                    type.read(actor, field, encoder.reader(value));
-                    return actor;
-                });
+            if (loaded == null && edits != null) {
+                throw new IllegalStateException("the journal has edits, but no collection to apply them to");
             }
+            initialize(actor, loaded);
         } catch (RuntimeException e) { // from a codec, or from the constructor of a decoded value
             var changed = storedSignature == null ? "" : ChangedComponents.describe(storedSignature, signature());
             throw new StateException(
@@ -141,8 +139,12 @@ abstract class FieldTracker<A> {
                             + (changed.isEmpty() ? ". Has its type changed?" : changed),
                     e);
         }
+        if (edits != null) {
+            edits = null;
+            encoding = null;
+        }
         try {
-            startTracking(actor);
+            startTracking(actor, loaded);
         } catch (CodecException e) {
             throw unwritable(e);
         }
@@ -177,17 +179,39 @@ abstract class FieldTracker<A> {
         }
     }
 
-    private void replay(A actor, byte @Nullable [] whole, List<byte[]> all) {
-        if (whole == null) {
-            throw new IllegalStateException("the journal has edits, but no collection to apply them to");
+    /** Gives a new instance the stored value, if there is one. */
+    void initialize(A actor, @Nullable StoredField stored) {
+        if (stored != null) {
+            assign(actor, stored);
         }
-        var replay = new EditReplay(
-                encoder.reader(whole), all.stream().map(encoder::reader).toList());
-        type.recorded(actor, field, replay);
-        // the field was a tracked collection when the edits were written
-        if (type.detection(field) != Detection.EDITS) {
-            type.read(actor, field, encoder.reader(encoder.encode(replay::write)));
-        }
+    }
+
+    /** Sets the field to a stored value. Any field may have edits, from a version in which it was a collection. */
+    void assign(A actor, StoredField stored) {
+        var whole = stored.edits.isEmpty()
+                ? stored.value
+                : stored.replayed(encoder, replay -> type.recorded(actor, field, replay), this::onNewEdits);
+        Placeholders.read(whole, stored.signature, signature(), value -> {
+            read(actor, value);
+            return actor;
+        });
+    }
+
+    void read(A actor, byte[] value) {
+        type.read(actor, field, encoder.reader(value));
+    }
+
+    /** Called if the stored value has edits that Preview 5 can't replay. */
+    void onNewEdits() {}
+
+    /** Whether the journal may have such edits. */
+    boolean hasNewEdits() {
+        return false;
+    }
+
+    /** Whether another instance can be restored without reading the journal. */
+    boolean isSelfContained() {
+        return true;
     }
 
     /** Describes an exception, with its class if it comes from user code, whose message may be missing or vague. */
@@ -197,13 +221,13 @@ abstract class FieldTracker<A> {
                 : thrown.toString();
     }
 
-    private String label() {
+    final String label() {
         var name = type.key(field).name();
         return name.equals(StateType.CUSTOM) ? "the state" : "the field " + name;
     }
 
     /** Takes the baseline value from a newly restored instance. */
-    void startTracking(A actor) {
+    void startTracking(A actor, @Nullable StoredField stored) {
         takeBaseline(actor);
     }
 
@@ -241,12 +265,9 @@ abstract class FieldTracker<A> {
 
     /** Sets the field back to the baseline, which is given as a whole value and the edits that followed it. */
     void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
-        if (laterEdits.isEmpty()) {
-            type.read(actor, field, encoder.reader(whole));
-        } else {
-            replay(actor, whole, laterEdits);
-        }
-        startTracking(actor);
+        var stored = new StoredField(whole, laterEdits, signature());
+        assign(actor, stored);
+        startTracking(actor, stored);
     }
 
     /** Encodes the whole value, whether or not it has changed. */
@@ -266,6 +287,10 @@ abstract class FieldTracker<A> {
     void accept(A actor, FieldChange change) {
         encoding = change.value();
         storedSignature = change.isEdits() ? storedSignature : signature();
+        takeBaseline(actor, change);
+    }
+
+    void takeBaseline(A actor, FieldChange accepted) {
         takeBaseline(actor);
     }
 

@@ -15,7 +15,7 @@ class MutableValueTracker<A> extends FieldTracker<A> {
 
     /** Re-encodes the value, because a different encoding by another version must not count as a change. */
     @Override
-    final void startTracking(A actor) {
+    void startTracking(A actor, @Nullable StoredField stored) {
         encoding = null;
         takeBaseline(actor);
     }
@@ -30,6 +30,9 @@ class MutableValueTracker<A> extends FieldTracker<A> {
     @Override
     @Nullable
     FieldChange detect(A actor) {
+        if (encoding != null) {
+            SlowFieldLog.encodesValue(this, encoding.length);
+        }
         return encodeIfChanged(actor, encoding);
     }
 }

@@ -8,8 +8,6 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.runtime.durable.tracked.EditReplay;
-import dev.casty.runtime.durable.tracked.RawEdits;
 import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
 import dev.casty.spi.StoredFields;
@@ -158,8 +156,7 @@ final class StateMigration implements StoredFields {
     Map<String, byte[]> migratedValues() {
         var copy = migratedTo(type.version());
         var values = new HashMap<String, byte[]>();
-        copy.fields.forEach(
-                (name, field) -> values.put(name, field.edits.stream().reduce(field.value, RawEdits::apply)));
+        copy.fields.forEach((name, field) -> values.put(name, field.whole()));
         return values;
     }
 
@@ -219,7 +216,7 @@ final class StateMigration implements StoredFields {
             Signatures.requireReadable(stored.signature, signature);
             changedComponents = () -> ChangedComponents.describe(stored.signature, signature);
             requireKnown(stored, signature);
-            return encoder.reader(stored.edits.isEmpty() ? stored.value : replay(stored, codecs));
+            return encoder.reader(stored.edits.isEmpty() ? stored.value : stored.replayed(encoder, codecs, () -> {}));
         } catch (CodecException e) {
             throw new CodecException("the field " + field + " can't be read: " + e.getMessage(), e);
         }
@@ -234,14 +231,6 @@ final class StateMigration implements StoredFields {
             throw new CodecException("it has a value in the component " + unknown + ", which this release doesn't have."
                     + " Run a release that has it, or discard its values with @Dropped(\"" + unknown + "\")");
         }
-    }
-
-    private byte[] replay(StoredField stored, Consumer<Recorder> codecs) {
-        var replay = new EditReplay(
-                encoder.reader(stored.value),
-                stored.edits.stream().map(encoder::reader).toList());
-        codecs.accept(replay);
-        return encoder.encode(replay::write);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,19 @@ import org.jspecify.annotations.Nullable;
 public final class StateTracker<A> {
     private final TrackedState<A> state;
     private final ChangeDetector<A> detector;
-    private final boolean isSelfContained;
 
     /** Null once an instance has been restored. */
     private @Nullable StateLoader<A> loader;
 
     public StateTracker(StateType<A> type, Surroundings surroundings) {
+        this(type, surroundings, () -> false);
+    }
+
+    /** While {@code hasLegacyPeers} returns true, only changes that Preview 5 can read are written. */
+    public StateTracker(StateType<A> type, Surroundings surroundings, BooleanSupplier hasLegacyPeers) {
         state = new TrackedState<>(type, surroundings);
         loader = new StateLoader<>(state);
-        detector = new ChangeDetector<>(state);
-        isSelfContained = state.fields.stream().noneMatch(CollectionTracker.class::isInstance);
+        detector = new ChangeDetector<>(state, hasLegacyPeers);
     }
 
     // ---- recovery
@@ -59,7 +63,12 @@ public final class StateTracker<A> {
 
     /** Whether every field has an encoded copy here. If not, restoring another instance must reread the journal. */
     public boolean isSelfContained() {
-        return isSelfContained;
+        return state.fields.stream().allMatch(FieldTracker::isSelfContained);
+    }
+
+    /** Whether the journal may have edits that Preview 5 can't replay, until a snapshot replaces them. */
+    public boolean hasNewEdits() {
+        return state.fields.stream().anyMatch(FieldTracker::hasNewEdits);
     }
 
     /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */

@@ -76,7 +76,7 @@ public final class StateEncoder {
     }
 
     /** Concatenates the elements of two MessagePack arrays. */
-    byte[] concat(byte[] array, byte[] more) {
+    public byte[] concat(byte[] array, byte[] more) {
         var first = reader(array);
         var second = reader(more);
         int count = first.unpackArrayHeader() + second.unpackArrayHeader();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the codec for its elements
  */
 interface EditLogging<D, C> extends TrackedCollection {
+    @Override
     D delegate();
 
     /** Returns the recorder that wrapped the collection for an actor, or null if no actor owns it. */

@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.tracked;
 
 import dev.casty.codec.Codec;
+import dev.casty.runtime.durable.tracked.watched.MutationWatch;
 import dev.casty.spi.Recorder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>other classes, which may modify themselves, like a map that evicts its eldest entry
  *   <li>sorted collections with a comparator, because the collection on which a removal is replayed may define equality
  *       differently
- *   <li>a {@code LinkedList}, which may be a list in one field and a deque in another
+ *   <li>a {@code LinkedList} that is declared as a list or a deque, because another field may use it as the other
  *   <li>an access-ordered {@code LinkedHashMap}, which changes when it is read
  * </ul>
  *
@@ -57,6 +59,15 @@ public final class EditRecorder implements Recorder {
     private @Nullable List<Object> wrapped;
 
     private boolean hasForeignCodec;
+
+    private @Nullable MutationWatch watch;
+
+    /** Returns the watch that the actor's fields share, so that a recovered element can move between them. */
+    public MutationWatch watch() {
+        var known = watch == null ? new MutationWatch() : watch;
+        watch = known;
+        return known;
+    }
 
     /**
      * Whether the collection returned last was wrapped with another field's codec. For example, a
@@ -109,6 +120,23 @@ public final class EditRecorder implements Recorder {
                 own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedDeque<>(each, element, this));
         hasForeignCodec = wrapper instanceof TrackedDeque<E> recorded && recorded.codec() != element;
         return wrapper;
+    }
+
+    /** Leaves a set alone, because recovery may turn it into a list. */
+    @Override
+    @SuppressWarnings("unchecked") // the field is declared as an interface that the wrapper implements too
+    public <E extends @Nullable Object, C extends Collection<E>> @Nullable C collection(
+            @Nullable C other, Codec<E> element) {
+        if (other instanceof Deque) {
+            var deque = (Deque<E>) other;
+            return (C) deque(
+                    deque.getClass() == LinkedList.class
+                            ? wrapOnce(deque, each -> new TrackedDeque<>(each, element, this))
+                            : deque,
+                    element);
+        }
+
+        return other instanceof List ? (C) list((List<E>) other, element) : other;
     }
 
     @SuppressWarnings("unchecked") // a wrapper has the same interface and element type as its collection

@@ -1,11 +1,13 @@
 package dev.casty.runtime.durable.tracked;
 
 import dev.casty.codec.Codec;
+import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +24,21 @@ import org.jspecify.annotations.Nullable;
 public final class EditReplay implements Recorder {
     private final Unpacker base;
     private final List<Unpacker> edits;
+    private final boolean refills;
     private Consumer<Packer> result = Packer::packNil;
 
-    /** Takes the full value and its edits, oldest first. */
-    public EditReplay(Unpacker base, List<Unpacker> edits) {
+    /**
+     * Takes the full value and its edits, oldest first.
+     *
+     * @param refills whether to return the result for the field, instead of only keeping it for {@link #write}
+     */
+    public EditReplay(Unpacker base, List<Unpacker> edits, boolean refills) {
+        this.refills = refills;
         this.base = base;
         this.edits = edits;
     }
 
-    /** Writes the result as a full value, for a field that is no longer a tracked collection. */
+    /** Writes the result as a full value. */
     public void write(Packer out) {
         result.accept(out);
     }
@@ -39,25 +47,32 @@ public final class EditReplay implements Recorder {
     public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
             @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
         var read = replayed(Codecs.map(key, value), each -> TrackedCollection.ofMap(each, key, value));
-        return StateType.refilled(map, read);
+        return refills ? StateType.refilled(map, read) : map;
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
         var read = replayed(Codecs.list(element), each -> TrackedCollection.ofList(each, element));
-        return StateType.refilled(list, read);
+        return refills ? StateType.refilled(list, read) : list;
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Set<E> set(@Nullable Set<E> set, Codec<E> element) {
         var read = replayed(Codecs.set(element), each -> TrackedCollection.ofSet(each, element));
-        return StateType.refilled(set, read);
+        return refills ? StateType.refilled(set, read) : set;
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Deque<E> deque(@Nullable Deque<E> deque, Codec<E> element) {
         var read = replayed(Codecs.deque(element), each -> TrackedCollection.ofDeque(each, element));
-        return StateType.refilled(deque, read);
+        return refills ? StateType.refilled(deque, read) : deque;
+    }
+
+    /** The declared type doesn't say which kind of collection was edited, so only {@link RawEdits} can replay these. */
+    @Override
+    public <E extends @Nullable Object, C extends Collection<E>> @Nullable C collection(
+            @Nullable C other, Codec<E> element) {
+        throw new CodecException("the stored edits don't apply to the stored collection");
     }
 
     private <C> C replayed(Codec<C> codec, UnaryOperator<C> track) {

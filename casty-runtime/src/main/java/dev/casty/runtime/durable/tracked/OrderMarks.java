@@ -39,7 +39,7 @@ public final class OrderMarks {
     }
 
     /** Returns a collection whose first key has the same bytes as in an edit. */
-    static byte[] withPlainKeys(byte[] collection) {
+    public static byte[] withPlainKeys(byte[] collection) {
         var in = reader(collection);
         if (!isAt(collection, 0) || unpackCount(in) <= MAX_SHORT_COUNT) {
             return collection;

@@ -5,13 +5,14 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.tracked.edit.Bytes;
+import dev.casty.runtime.durable.tracked.edit.EditReader;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.util.function.Function;
 
 /**
- * Applies stored edits to a stored collection without the actor's class, for inspection tools. Keys, values and
+ * Applies stored edits to a stored collection without the actor's class. Keys, values and
  * elements stay encoded, and are equal if their bytes are.
  */
 public final class RawEdits {
@@ -30,13 +31,15 @@ public final class RawEdits {
                 .put(plain)
                 .put(edits)
                 .array();
-        var raw = new Raw(all);
+        var in = reader(all);
+        var out = Unpooled.buffer(all.length);
         // Raw keys can't be compared, so a sorted collection is replayed on an unsorted one.
-        var result = switch (reader(all).nextType()) {
-            case MAP -> replay(all, Codecs.linkedHashMap(raw, raw), map -> TrackedCollection.ofMap(map, raw, raw));
-            case ARRAY -> listOrSet(all, raw);
+        switch (in.nextType()) {
+            case MAP -> replayOnMap(in, Bytes.codec(all), new Packer(out));
+            case ARRAY -> replayOnArray(in, Bytes.codec(all), new Packer(out));
             default -> throw new CodecException("the edited value is not a collection");
-        };
+        }
+        var result = ByteBufUtil.getBytes(out);
         return OrderMarks.isAt(base, 0) ? OrderMarks.marked(result) : result;
     }
 
@@ -55,28 +58,23 @@ public final class RawEdits {
         return result;
     }
 
-    /**
-     * Tries both, because lists and sets are both stored as arrays. The only edits that are valid for either add new
-     * elements or clear, which gives the same result. A deque's edits are those of a list.
-     */
-    private static byte[] listOrSet(byte[] all, Raw raw) {
-        try {
-            return replay(all, Codecs.list(raw), each -> TrackedCollection.ofList(each, raw));
-        } catch (CodecException notAList) {
-            return replay(all, Codecs.linkedHashSet(raw), each -> TrackedCollection.ofSet(each, raw));
+    private static void replayOnArray(Unpacker in, Codec<Bytes> raw, Packer out) {
+        var codec = Codecs.list(raw);
+        var elements = new RawElements(in.unpack(codec), raw);
+        while (in.hasRemaining()) {
+            EditReader.replay(in, elements::replayNext);
         }
+        codec.write(out, elements.current());
     }
 
-    private static <C> byte[] replay(byte[] all, Codec<C> codec, Function<C, ?> track) {
-        var in = reader(all);
-        var collection = in.unpack(codec);
-        var tracked = (TrackedCollection) track.apply(collection);
+    private static void replayOnMap(Unpacker in, Codec<Bytes> raw, Packer out) {
+        var codec = Codecs.linkedHashMap(raw, raw);
+        var map = in.unpack(codec);
+        var tracked = new TrackedMap<>(map, raw, raw, null);
         while (in.hasRemaining()) {
             tracked.replay(in);
         }
-        var out = Unpooled.buffer(all.length);
-        codec.write(new Packer(out), collection);
-        return ByteBufUtil.getBytes(out);
+        codec.write(out, map);
     }
 
     /** Concatenates several arrays of edits into one. */
@@ -100,21 +98,5 @@ public final class RawEdits {
 
     private static Unpacker reader(byte[] bytes) {
         return new Unpacker(Unpooled.wrappedBuffer(bytes));
-    }
-
-    /** Decodes any non-nil value as a slice of {@code source}, which must be the array that is being read. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Raw(byte[] source) implements Codec<ByteBuffer> {
-        @Override
-        public void write(Packer out, ByteBuffer value) {
-            out.buffer().writeBytes(value.duplicate());
-        }
-
-        @Override
-        public ByteBuffer read(Unpacker in) {
-            int start = in.offset();
-            in.skip();
-            return ByteBuffer.wrap(source, start, in.offset() - start);
-        }
     }
 }

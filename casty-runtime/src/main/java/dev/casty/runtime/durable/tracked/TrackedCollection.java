@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * A collection wrapper that logs its modifications, so that only those have to be written to the journal. It behaves
- * like its delegate, with the same order, null handling and exceptions. Elements, keys and values must be immutable,
+ * like its delegate, with the same order, null handling and exceptions. A change inside an element is not logged, and keys must not change,
  * because they are encoded later. Confined to the actor's thread.
  *
  * <p>Only calls to the wrapper's mutating methods are noticed. Direct changes to the delegate are not, nor is the
@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  * collection itself, and any collection that can be written in full can also be written as edits.
  */
 public interface TrackedCollection {
+    /** Returns the wrapped collection. */
+    Object delegate();
+
     /** Whether the collection has been modified since the last {@link #resetEdits}. */
     boolean isEdited();
 

@@ -90,23 +90,26 @@ class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E
 
     @Override
     public final void replayNext(EditReader in) {
-        int size = delegate.size();
-        int opcode = in.opcode();
+        replay(in.opcode(), in, delegate, codec);
+    }
+
+    static <E> void replay(int opcode, EditReader in, List<E> list, Codec<E> codec) {
+        int size = list.size();
         switch (opcode) {
-            case Edit.CLEAR -> delegate.clear();
-            case IndexedEdit.APPEND -> delegate.add(in.value(codec));
-            case IndexedEdit.SET -> delegate.set(in.number(0, size - 1), in.value(codec));
-            case IndexedEdit.INSERT -> delegate.addAll(in.number(0, size), values(in));
-            case IndexedEdit.REMOVE -> remove(in.indexes(size));
+            case Edit.CLEAR -> list.clear();
+            case IndexedEdit.APPEND -> list.add(in.value(codec));
+            case IndexedEdit.SET -> list.set(in.number(0, size - 1), in.value(codec));
+            case IndexedEdit.INSERT -> list.addAll(in.number(0, size), values(in, codec));
+            case IndexedEdit.REMOVE -> remove(list, in.indexes(size));
             case IndexedEdit.REMOVE_RANGE -> {
                 int from = in.number(0, size - 1);
-                delegate.subList(from, in.number(from + 1, size)).clear();
+                list.subList(from, in.number(from + 1, size)).clear();
             }
             default -> throw in.unknown(opcode);
         }
     }
 
-    private List<E> values(EditReader in) {
+    private static <E> List<E> values(EditReader in, Codec<E> codec) {
         var values = new ArrayList<E>();
         for (int left = in.count(); left > 0; left--) {
             values.add(in.value(codec));
@@ -114,11 +117,11 @@ class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E
         return values;
     }
 
-    private void remove(int[] indexes) {
+    static void remove(List<?> list, int[] indexes) {
         if (indexes.length == 1) {
-            delegate.remove(indexes[0]);
+            list.remove(indexes[0]);
         } else {
-            delegate.removeIf(new IndexPredicate<>(indexes));
+            list.removeIf(new IndexPredicate<>(indexes));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.fields.InitialCollections;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.StoredState;
@@ -79,7 +80,7 @@ final class ScratchActors implements ViewStore.RowSource {
                 return new Row(null, true);
             }
             dependsOnState = false;
-            VaryingInitializers.Factory<Object> factory = () -> spec.factory().create(provisions);
+            InitialCollections.Factory<Object> factory = () -> spec.factory().create(provisions);
             var instance = factory.create();
             dependsOnState = state.version() <= type.version();
             return compute(instance, factory, type, journalKey, entries);
@@ -104,12 +105,12 @@ final class ScratchActors implements ViewStore.RowSource {
     @SuppressWarnings("unchecked") // the instances and the state type belong to the same class
     private <A> Row compute(
             Object instance,
-            VaryingInitializers.Factory<Object> factory,
+            InitialCollections.Factory<Object> factory,
             StateType<A> type,
             String path,
             List<Entry> entries)
             throws Throwable {
-        var actor = (A) instance;
+        var actor = InitialCollections.forRecovery(type, (A) instance, () -> (A) factory.create());
         var refs = surroundings.apply(path);
         var state = new StateTracker<>(type, refs);
         entries.forEach(each -> state.load(each.payload()));

@@ -2,6 +2,7 @@ package dev.casty.runtime.readmodel.query;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.durable.fields.InitialCollections.Factory;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.spi.StateType;
 import java.time.Duration;
@@ -27,11 +28,6 @@ final class VaryingInitializers {
     private final Map<Field, List<byte[]>> examples = new ConcurrentHashMap<>();
 
     private record Field(StateType<?> type, int number) {}
-
-    /** Calls an actor's constructor. */
-    interface Factory<A> {
-        A create() throws Throwable;
-    }
 
     VaryingInitializers(Platform platform) {
         this.platform = platform;

@@ -32,6 +32,7 @@ public final class Tenure {
     private volatile Set<Integer> busyElsewhere = Set.of();
     private volatile long current = NONE;
     private volatile boolean isYielding;
+    private volatile boolean hasOthers;
     private volatile Runnable onChange = () -> {};
     private volatile Runnable onEnd = () -> {};
     private long last = NONE;
@@ -73,6 +74,11 @@ public final class Tenure {
     /** Returns the number of the current tenure, or {@link #NONE}. */
     public long current() {
         return current;
+    }
+
+    /** Whether another process is running on the same journal. */
+    public boolean hasOthers() {
+        return hasOthers;
     }
 
     /** Whether an actor that has entered this tenure may begin another message. */
@@ -135,6 +141,10 @@ public final class Tenure {
     }
 
     // ---- for the journal, on one thread at a time
+
+    public void setHasOthers(boolean areRunning) {
+        hasOthers = areRunning;
+    }
 
     public boolean isWanted() {
         return !waiters.isEmpty();

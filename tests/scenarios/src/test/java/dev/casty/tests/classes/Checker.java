@@ -7,7 +7,6 @@ import dev.casty.tests.classes.Verdict.Kind;
 import dev.casty.tests.classes.Verdict.Violation;
 import dev.casty.tests.fixtures.Compiled;
 import dev.casty.tests.fixtures.Defaults;
-import dev.casty.tests.fixtures.ExpectedFailure;
 import dev.casty.tests.fixtures.Scratch;
 import java.io.File;
 import java.io.IOException;
@@ -37,14 +36,8 @@ final class Checker {
     private static final String NO_LIMIT = "1000000";
 
     private final Path scratch;
-    private final boolean avoidsAliases;
 
     Checker(Path scratch) {
-        this(scratch, ExpectedFailure.PRECOMPILED_ALIAS_LOSES_CHANGES.isAvoided());
-    }
-
-    Checker(Path scratch, boolean avoidsAliases) {
-        this.avoidsAliases = avoidsAliases;
         this.scratch = scratch;
     }
 
@@ -107,11 +100,9 @@ final class Checker {
                 Files.delete(each);
             }
         }
-        var subclasses = programs.stream()
-                .filter(each -> each.layers().size() > 1)
-                .filter(each ->
-                        !(avoidsAliases && each.blueprint().features().stream().anyMatch(Feature::sharesCollection)))
-                .toList();
+        var subclasses =
+                programs.stream().filter(each -> each.layers().size() > 1).toList();
+
         checkBatch(subclasses, List.of(classes), verdict -> {
             if (verdict instanceof Violation found) {
                 var detail = found.kind() + ": " + found.detail();

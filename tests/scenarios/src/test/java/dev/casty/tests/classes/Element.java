@@ -12,12 +12,17 @@ import java.util.stream.Stream;
  */
 record Element(String type, String value, String mutation, String declaration) {
     static final Element STRING = immutable("String", "\"abc\".substring(n % 3) + n");
+    /** A few of these make a collection large enough to be written as edits, whatever its type. */
+    static final Element LONG_STRING = immutable("String", "n + \".\".repeat(300)");
+
     static final Element ENUM =
             new Element("Color#", "Color#.values()[n % 5]", "", "~enum Color# { RED, GREEN, BLUE, CYAN, AMBER }");
 
     static final List<Element> COMPARABLE = List.of(
             STRING,
-            STRING,
+            LONG_STRING,
+            LONG_STRING,
+            LONG_STRING,
             ENUM,
             immutable("Integer", "Integer.valueOf(n * 37 - 100)"),
             immutable("Long", "Long.valueOf(n * 3_000_000_000L)"),
@@ -43,6 +48,11 @@ record Element(String type, String value, String mutation, String declaration) {
             .toList();
 
     static final List<Element> MUTABLE = List.of(
+            new Element(
+                    "List<String>",
+                    "(n % 3 == 0 ? new ArrayList<>(List.of(\"open\")) : List.of(n + \".\".repeat(400)))",
+                    "if (e.contains(\"open\")) e.add(\"s\" + n);",
+                    ""),
             new Element("List<Integer>", "new ArrayList<Integer>(List.of(n))", "e.add(n);", ""),
             new Element("Set<String>", "new LinkedHashSet<String>()", "if (!e.add(\"s\" + n)) e.clear();", ""),
             new Element("SortedSet<Integer>", "new TreeSet<Integer>(Set.of(n))", "e.add(n);", ""),
@@ -54,7 +64,7 @@ record Element(String type, String value, String mutation, String declaration) {
                     ""),
             new Element(
                     "Basket#",
-                    "new Basket#(n, new ArrayList<>())",
+                    "new Basket#(n, new ArrayList<>(List.of(\".\".repeat(300))))",
                     "e.articles().add(\"a\" + n);",
                     "~record Basket#(int id, List<String> articles) {}"));
 

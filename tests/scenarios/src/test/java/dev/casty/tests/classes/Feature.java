@@ -2,7 +2,6 @@ package dev.casty.tests.classes;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +33,7 @@ enum Feature {
     REASSIGNED(Risk.CLEAN, Fields::reassigned),
     INITIAL_CONTENTS(Risk.CLEAN, Fields::initialContents),
     LATE_INITIALIZER(Risk.RISKY, Fields::lateInitializer),
+    OLD_REFERENCE(Risk.CLEAN, Fields::oldReference),
     GENERIC_RECORD(Risk.CLEAN, Generics::genericRecord),
     WILDCARD(Risk.RISKY, Generics::wildcard),
 
@@ -77,12 +77,6 @@ enum Feature {
 
     boolean isRisky() {
         return risk == Risk.RISKY;
-    }
-
-    /** Whether an object that is not persisted may change a persisted collection. */
-    boolean sharesCollection() {
-        return Set.of(TRANSIENT_ALIAS, VIEW, HELPER_WITH_COLLECTION, HELPER_WITH_ACTOR, FUNCTION)
-                .contains(this);
     }
 
     void write(Part part) {

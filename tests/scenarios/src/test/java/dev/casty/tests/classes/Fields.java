@@ -1,8 +1,12 @@
 package dev.casty.tests.classes;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Features that declare a field and modify it directly. */
@@ -67,6 +71,22 @@ final class Fields {
             part.field(place, container.type(), "items#", container.create());
         }
         Operations.addTo(part, container, "items#");
+    }
+
+    /** Modifies the first element through a reference that an earlier handler has taken, if it has taken one. */
+    static void oldReference(Part part) {
+        var shape =
+                Container.choose(part, List.of(ArrayList.class, ArrayDeque.class, LinkedHashMap.class, TreeMap.class));
+        var element = part.oneOf(Element.MUTABLE).declareIn(part);
+        var container = new Container(shape.declared(), shape.implementation(), shape.key(), element);
+        var elements = container.is(Map.class) ? "items#.values()" : "items#";
+        part.field(Place.early(part), container.type(), "items#", container.create(), container.fill("items#"));
+        part.member("private transient " + element.type() + " held#;");
+        var mutation =
+                "if (held# == null) held# = " + elements + ".iterator().next(); var e = held#; " + element.mutation();
+        part.operations(
+                mutation, mutation, container.add("items#") + (container.is(Map.class) ? " held# = null;" : ""));
+        part.show(container.show("items#"));
     }
 
     static void reassigned(Part part) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
-import dev.casty.tests.fixtures.ExpectedFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,13 +41,13 @@ class GeneratedClassesTest {
     }
 
     @Test
-    void aPrecompiledSuperclassThatSharesACollectionIsExpectedToLoseChanges(@TempDir Path scratch) throws IOException {
+    void aPrecompiledSuperclassThatSharesACollectionKeepsItsChanges(@TempDir Path scratch) throws IOException {
         var features = List.of(Feature.ABSTRACT_BASE, Feature.FUNCTION);
         var tally = new Tally();
 
-        new Checker(scratch, false).check(List.of(new Blueprint(5_113, features)), tally);
+        new Checker(scratch).check(List.of(new Blueprint(5_113, features)), tally);
 
-        assertThat(tally.violations).allMatch(each -> each.kind() == Verdict.Kind.WRONG_IF_PRECOMPILED);
-        ExpectedFailure.PRECOMPILED_ALIAS_LOSES_CHANGES.confirm(tally.violations);
+        assertThat(tally.violations).isEmpty();
+        assertThat(tally.equal).isEqualTo(1);
     }
 }

@@ -1,0 +1,62 @@
+package dev.casty.processor;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.generate.Generator;
+import dev.casty.processor.generate.output.GeneratedFile;
+import dev.casty.processor.model.declaration.Declaration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.tools.Diagnostic.Kind;
+
+/**
+ * Writes the generated files of each round.
+ *
+ * <p>ECJ starts the compilation again when a round generates a class that it has failed to resolve, and then forgets the
+ * files of earlier rounds that caused no such restart. A saga takes two rounds, of which the second always causes one.
+ * With ECJ, the first round's files therefore wait until a placeholder has referred to one of them, so that they cause
+ * a restart too.
+ */
+final class RoundOutput {
+
+    private final ProcessingEnvironment environment;
+    private final List<Runnable> postponed = new ArrayList<>();
+    private boolean isPostponing;
+
+    RoundOutput(ProcessingEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Writes the files that the previous round has postponed. */
+    void beginRound() {
+        isPostponing = false;
+        postponed.forEach(Runnable::run);
+        postponed.clear();
+    }
+
+    /** Announces that this round generates the actor of a saga. */
+    void beforeSaga(Declaration saga, ClassName actor) {
+        if (environment.getClass().getName().startsWith("org.eclipse.jdt.internal.compiler.")) {
+            write(Generator.referenceTo(actor, saga), saga);
+            isPostponing = true;
+        }
+    }
+
+    void write(GeneratedFile file, Declaration owner) {
+        if (isPostponing) {
+            postponed.add(() -> write(file, owner));
+            return;
+        }
+        try {
+            file.writeTo(environment);
+        } catch (IOException failure) {
+            environment
+                    .getMessager()
+                    .printMessage(
+                            Kind.ERROR,
+                            "cannot write a generated file: " + failure,
+                            owner.origin().element());
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.casty.processor.generate.state;
+
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.Durability.Sharing;
+import dev.casty.processor.model.type.Immutability;
+import dev.casty.processor.model.type.TypeTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Generates the methods that tell the runtime what it may assume about each collection field. */
+record CollectionTraitsWriter(TypeTable types, List<Field> fields) {
+
+    private static final CodeBlock TRUE = CodeBlock.of("true");
+
+    void emit(TypeSpec.Builder state) {
+        add(state, "isCollection", each -> true, each -> TRUE);
+        add(state, "isWrappable", each -> Detection.isWrapped(types, each), each -> TRUE);
+        add(
+                state,
+                "mayHaveImmutableElements",
+                each -> Detection.mayHaveImmutableElements(types, each),
+                this::hasPlainAccessors);
+        add(state, "mayBeShared", each -> each.sharing() == Sharing.POSSIBLE, each -> TRUE);
+    }
+
+    // @Override
+    // public boolean mayHaveImmutableElements(int field) {
+    //     return switch (field) {
+    //         case 0, 2 -> true;
+    //         case 1 -> Codecs.havePlainAccessors(Order.class);
+    //         default -> super.mayHaveImmutableElements(field);
+    //     };
+    private void add(TypeSpec.Builder state, String name, Predicate<Field> applies, Function<Field, CodeBlock> result) {
+        var cases = new LinkedHashMap<CodeBlock, String>();
+        for (int number = 0; number < fields.size(); number++) {
+            var field = fields.get(number);
+            boolean isCompared = Detection.of(types, field) == Detection.ENCODING
+                    && Detection.collection(types, field).isPresent();
+            if (isCompared && applies.test(field)) {
+                cases.merge(result.apply(field), String.valueOf(number), (earlier, next) -> earlier + ", " + next);
+            }
+        }
+        if (cases.isEmpty()) {
+            return;
+        }
+        var method = SourceFile.overriding(name, TypeName.BOOLEAN)
+                .addParameter(TypeName.INT, "field")
+                .addCode("return switch (field) {\n$>");
+        cases.forEach((value, labels) -> method.addStatement("case $L -> $L", labels, value));
+        state.addMethod(method.addStatement("default -> super.$L(field)", name)
+                .addCode("$<};\n")
+                .build());
+    }
+
+    private CodeBlock hasPlainAccessors(Field field) {
+        var records = Detection.collection(types, field).orElseThrow().arguments().stream()
+                .flatMap(each -> Immutability.recordsWithCollections(types, each))
+                .map(each -> CodeBlock.of("$T.class", Erasure.of(CodecNames.plain(each))))
+                .distinct()
+                .collect(CodeBlock.joining(", "));
+        return records.isEmpty() ? TRUE : CodeBlock.of("$T.havePlainAccessors($L)", RuntimeTypes.CODECS, records);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.casty.runtime.durable.tracked.compared;
+
+import dev.casty.codec.Packer;
+import dev.casty.runtime.durable.tracked.edit.EditLog;
+import java.util.function.Consumer;
+
+/** The result of comparing a collection with its baseline. */
+public sealed interface Difference {
+
+    Difference NONE = new None();
+    Difference WHOLE = new Whole();
+
+    record None() implements Difference {}
+
+    /** Edits can't express the change, or would outnumber the elements. */
+    record Whole() implements Difference {}
+
+    /** {@code isLegacy} says whether Preview 5 can replay the edits. */
+    record Edits(Consumer<Packer> writer, boolean isLegacy) implements Difference {}
+
+    static <C> Difference of(EditLog<C> log, C codec, boolean isLegacy) {
+        return log.hasOverflowed() ? WHOLE : new Edits(out -> log.write(out, codec), isLegacy);
+    }
+}
