@@ -52,9 +52,14 @@ public final class ShardedEntry {
         return switch (kind) {
             case CHANGE -> new Entry(kind, wrapChange(payload));
             case SNAPSHOT -> {
-                var out = Unpooled.buffer(payload.length + encoded.bytes().length + Byte.MAX_VALUE);
+                var out = Unpooled.buffer(encoded.bytes().length + Byte.MAX_VALUE);
                 encoded.write(out.writeByte(STATE));
-                yield new Entry(kind, ByteBufUtil.getBytes(out.writeBytes(payload)));
+                yield new Entry(
+                        kind,
+                        ByteBuffer.allocate(out.readableBytes() + payload.length)
+                                .put(out.nioBuffer())
+                                .put(payload)
+                                .array());
             }
             case DELETION -> new Entry(kind, payload);
         };

@@ -35,7 +35,16 @@ public enum Capability {
     MOVED_WATCHES("moved-watches"),
 
     /** Holds its actors for transactions that other nodes coordinate. */
-    TRANSACTIONS("transactions");
+    TRANSACTIONS("transactions"),
+
+    /** Replays the edits of every kind of collection, including a {@code Queue}. */
+    COLLECTION_EDITS("collection-edits"),
+
+    /** Answers whether it is spawning an actor. */
+    PENDING_SPAWNS("pending-spawns"),
+
+    /** Reassembles replicated entries that are larger than a message. */
+    FRAGMENTS("fragments");
 
     private final String wireName;
 

@@ -91,6 +91,9 @@ public final class ItemKind {
     /** Like {@link #WATCH}, for a watch that follows a keyed actor. Needs {@link Capability#MOVED_WATCHES}. */
     public static final int MOVED_WATCH = 70;
 
+    /** A part of a {@link #REPLICATION} or {@link #VERSION} item. Needs {@link Capability#FRAGMENTS}. */
+    public static final int FRAGMENT = 71;
+
     private ItemKind() {}
 
     /** Returns the first protocol version that has this kind. A kind that needs a {@link Capability} counts as 2. */

@@ -1,5 +1,6 @@
 package dev.casty.cluster.link;
 
+import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ public final class Negotiation {
     private final Transport transport;
     private final Capabilities own;
     private final Map<Peer, Capabilities> peers = new ConcurrentHashMap<>();
+    private volatile boolean hasMetOlderVersion;
 
     Negotiation(Transport transport) {
         this.transport = transport;
@@ -53,6 +56,16 @@ public final class Negotiation {
     public boolean supports(Peer peer, Capability feature) {
         var known = peers.get(peer);
         return known != null && known.has(feature);
+    }
+
+    /** Returns the addresses of the members that have announced a version without a feature. */
+    public List<NodeAddress> lacking(Capability feature, List<Peer> members) {
+        return !hasMetOlderVersion
+                ? List.of()
+                : members.stream()
+                        .filter(each -> peers.containsKey(each) && !supports(each, feature))
+                        .map(Peer::address)
+                        .toList();
     }
 
     /** Returns whether the items of protocol 2 can be sent to a peer. */
@@ -101,6 +114,9 @@ public final class Negotiation {
 
     /** A process never changes its capabilities, so its first announcement counts. */
     private void record(Peer peer, Capabilities announced) {
+        if (!Stream.of(Capability.values()).allMatch(announced::has)) {
+            hasMetOlderVersion = true;
+        }
         if (peers.putIfAbsent(peer, announced) == null && announced.version() != own.version()) {
             LOG.info(
                     "{} speaks wire protocol {}, and this node {}; they use the features that both support",

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +39,17 @@ public final class PeerLink implements ReliableSession.Effects {
     private final OutboundBuffer outbound = new OutboundBuffer(PooledByteBufAllocator.DEFAULT);
     private final ItemReassembler reassembly;
     private final RemoteBackpressure backpressure;
+    private final BulkChannel bulk;
     private final TypeExchange types = new TypeExchange();
     private final RecentPaths recentPaths = new RecentPaths();
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
     /** Unsent items that the peer will still be waiting for if it turns out to be alive. */
     private final Queue<ByteBuf> owed = new ConcurrentLinkedQueue<>();
+
+    /** The tasks of {@link #sendBeforeNext}. Each stays here until it has run, which it does under the lock. */
+    private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
+
+    private final ReentrantLock postponedLock = new ReentrantLock();
 
     private volatile long inFlight;
     private volatile boolean reachable;
@@ -59,6 +66,7 @@ public final class PeerLink implements ReliableSession.Effects {
         reachable = !links.isClosed();
         reassembly = new ItemReassembler(links.maxItemBytes);
         backpressure = new RemoteBackpressure(loop, local, this);
+        bulk = new BulkChannel(this, links.maxItemBytes);
         session = ReliableSession.first(peer.uid(), links.nextSession(), this);
     }
 
@@ -75,6 +83,10 @@ public final class PeerLink implements ReliableSession.Effects {
         return backpressure;
     }
 
+    public BulkChannel bulk() {
+        return bulk;
+    }
+
     public RecentPaths recentPaths() {
         return recentPaths;
     }
@@ -87,7 +99,32 @@ public final class PeerLink implements ReliableSession.Effects {
 
     /** Serializes an item and sends it like {@link #send(ByteBuf)}. */
     public boolean send(Consumer<ByteBuf> writer) {
-        return serialize(writer, true);
+        sendPostponed();
+        return serialize(writer, !postponedLock.isHeldByCurrentThread());
+    }
+
+    /** Leaves a task that sends an item to the event loop, or to the next sender if that comes first. */
+    public void sendBeforeNext(Runnable task) {
+        postponed.add(task);
+        loop.execute(this::sendPostponed);
+    }
+
+    private void sendPostponed() {
+        if (postponed.isEmpty() || postponedLock.isHeldByCurrentThread()) {
+            return;
+        }
+        postponedLock.lock();
+        try {
+            for (var task = postponed.peek(); task != null; task = postponed.peek()) {
+                try {
+                    task.run();
+                } finally {
+                    postponed.remove();
+                }
+            }
+        } finally {
+            postponedLock.unlock();
+        }
     }
 
     /** Sends a small item whatever the backlog, so that a slow peer can't stall a thread that notifies all peers. */
@@ -169,7 +206,7 @@ public final class PeerLink implements ReliableSession.Effects {
         return backlog() + promisedBytes > 2 * MAX_BACKLOG;
     }
 
-    private long backlog() {
+    long backlog() {
         return inFlight + outbound.bytes();
     }
 
@@ -223,6 +260,7 @@ public final class PeerLink implements ReliableSession.Effects {
                 links.transport.reject(peer, "a frame has no valid session header");
             }
         } catch (MalformedException e) {
+            bulk.discardIncoming();
             reassembly.clear();
             links.transport.reject(peer, String.valueOf(e.getMessage()));
         }
@@ -243,6 +281,7 @@ public final class PeerLink implements ReliableSession.Effects {
     public void fail() {
         reachable = false;
         links.relays.failed(peer);
+        bulk.discardOutgoing();
         types.restart();
         var successor = session.restart(links.nextSession());
         session = successor.session();
@@ -266,6 +305,7 @@ public final class PeerLink implements ReliableSession.Effects {
     void close() {
         reachable = false;
         owed.clear();
+        bulk.discardOutgoing();
         outbound.close();
         var successor = session.restart(links.nextSession());
         session = successor.session();
@@ -327,6 +367,7 @@ public final class PeerLink implements ReliableSession.Effects {
 
     @Override
     public void restarted() {
+        bulk.discardIncoming();
         reassembly.clear();
     }
 
@@ -341,6 +382,7 @@ public final class PeerLink implements ReliableSession.Effects {
         long before = inFlight;
         inFlight = Math.max(0, before - bytes);
         links.relays.acknowledged(peer);
+        bulk.pump(bytes);
         if (!waiting.isEmpty()) {
             wakeWaiting();
         }

@@ -8,7 +8,8 @@ public enum RequestKind {
     KEYS(2, Capability.KEY_QUERIES),
     ADMIN(3, Capability.ADMIN),
     OTHER_SCOPE(4, Capability.SCOPE_QUERIES),
-    TRANSACTION(5, Capability.TRANSACTIONS);
+    TRANSACTION(5, Capability.TRANSACTIONS),
+    SPAWNING(6, Capability.PENDING_SPAWNS);
 
     final int code;
     final Capability capability;

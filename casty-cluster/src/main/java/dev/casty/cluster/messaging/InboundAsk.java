@@ -18,8 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param number the caller's correlation id
  * @param reply the codec of the reply
  * @param deadline when the ask times out, in event loop time
+ * @param order orders the outcome behind the messages to the caller
+ * @param actor the {@linkplain ReplyOrder#nameOf name} of the actor that has asked without blocking, or null
  */
-record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCodec reply, long deadline)
+record InboundAsk(
+        OutboundReplies replies,
+        PeerLink asker,
+        long number,
+        SentCodec reply,
+        long deadline,
+        ReplyOrder order,
+        @Nullable String actor)
         implements RemoteCaller {
     @Override
     public long nanosLeft() {
@@ -27,9 +36,19 @@ record InboundAsk(OutboundReplies replies, PeerLink asker, long number, SentCode
     }
 
     @Override
+    public boolean delay(Runnable task) {
+        return actor != null && order.delayReply(actor, task);
+    }
+
+    @Override
     public void execute(Runnable task) {
+        if (delay(task)) {
+            return;
+        }
         if (replies.loop().isCurrent()) {
             task.run();
+        } else if (actor != null) {
+            asker.sendBeforeNext(task);
         } else {
             replies.loop().execute(task);
         }

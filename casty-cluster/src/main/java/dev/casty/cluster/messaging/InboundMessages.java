@@ -49,12 +49,15 @@ public final class InboundMessages {
     private final LocalActorLookup actors;
     private final Addresses addresses;
     private final OutboundReplies replies;
+    private final ReplyOrder order;
     private final OverflowQueue overflow;
     private final IgnoredComponents ignored = new IgnoredComponents();
     private final ActorNameCache nameCache = new ActorNameCache();
 
     @SuppressWarnings("this-escape") // the overflow queue makes no calls before a message arrives
-    public InboundMessages(NodeAddress self, LocalActorLookup actors, Addresses addresses, OutboundReplies replies) {
+    public InboundMessages(
+            NodeAddress self, LocalActorLookup actors, Addresses addresses, OutboundReplies replies, ReplyOrder order) {
+        this.order = order;
         this.self = self;
         this.actors = actors;
         this.addresses = addresses;
@@ -200,6 +203,19 @@ public final class InboundMessages {
         }
     }
 
+    /** Runs a task once no message from another node waits for room in an actor's mailbox. Thread-safe. */
+    public void afterBacklog(HostedActor cell, Runnable task) {
+        if (overflow.isEmpty()) {
+            task.run();
+            return;
+        }
+        replies.loop()
+                .execute(() -> overflow.actors().stream()
+                        .filter(each -> actors.find(each) == cell)
+                        .findFirst()
+                        .ifPresentOrElse(each -> overflow.afterBacklog(each, task), task));
+    }
+
     /** Handles a blocked sender's query whether it may resume. */
     public void onResumeQuery(PeerLink from, ActorAddress actor) {
         overflow.onResumeQuery(from, actor);
@@ -287,7 +303,7 @@ public final class InboundMessages {
             }
             var content = observe(inbound, to, message);
             var reply = TaggedAsks.withStatus(table.reply(number));
-            var asker = new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline());
+            var asker = callerOf(inbound, reply, position != null);
             return delivery.test(replies.local().receivedRequest(content, to, asker, header.tag(), position));
         } catch (CodecException e) {
             var text = to.path() + " on " + self + " can't read the request that was sent: " + e.getMessage();
@@ -314,11 +330,16 @@ public final class InboundMessages {
     }
 
     private PendingAsk incomingAsk(InboundMessage inbound, Object message, ActorEndpoint to, SentCodec reply) {
-        var asker = new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline());
         var delivery = DeliveryTrailer.read(inbound.payload());
+        var asker = callerOf(inbound, reply, delivery != null);
         return delivery == null
                 ? replies.local().receivedAsk(message, to, asker)
                 : replies.local().receivedDelivery(message, to, asker, delivery);
+    }
+
+    private InboundAsk callerOf(InboundMessage inbound, SentCodec reply, boolean isDelivery) {
+        var actor = isDelivery ? null : TypeExchange.headers(inbound.payload()).get(ReplyOrder.CALLER);
+        return new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline(), order, actor);
     }
 
     private void refuse(InboundMessage inbound, AskException failure) {

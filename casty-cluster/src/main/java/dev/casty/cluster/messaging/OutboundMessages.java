@@ -13,6 +13,8 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +23,10 @@ public final class OutboundMessages {
     private final PendingAsks pending;
     private final Addresses addresses;
     private final MessageLimits limits;
+    private final ReplyOrder order;
 
-    public OutboundMessages(PendingAsks pending, Addresses addresses, MessageLimits limits) {
+    public OutboundMessages(PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order) {
+        this.order = order;
         this.pending = pending;
         this.addresses = addresses;
         this.limits = limits;
@@ -53,14 +57,13 @@ public final class OutboundMessages {
                 ask.tag() == null ? table.reply(number) : TaggedAsks.withStatus(table.reply(number)));
         boolean sent = false;
         try {
-            sent = link.send(
-                    table.message(number).type(), DeliveryTrailer.headers(ask.headers(), ask.delivery()), out -> {
-                        Primitives.writeVarint(out.writeByte(addressing.askKind), askNumber);
-                        Primitives.writeVarint(out, millis(ask));
-                        to.write(out);
-                        writeMessage(out, table, number, ask.message(), ask.tag());
-                        DeliveryTrailer.write(out, ask.delivery());
-                    });
+            sent = link.send(table.message(number).type(), headersOf(ask), out -> {
+                Primitives.writeVarint(out.writeByte(addressing.askKind), askNumber);
+                Primitives.writeVarint(out, millis(ask));
+                to.write(out);
+                writeMessage(out, table, number, ask.message(), ask.tag());
+                DeliveryTrailer.write(out, ask.delivery());
+            });
         } catch (CodecException e) {
             sent = true;
             var text = ask.asked().path() + " was not sent " + Descriptions.name(ask.message()) + ": " + e.getMessage();
@@ -71,6 +74,16 @@ public final class OutboundMessages {
             }
         }
         return sent;
+    }
+
+    private Map<String, String> headersOf(PendingAsk ask) {
+        var caller = ask.caller();
+        if (caller == null) {
+            return DeliveryTrailer.headers(ask.headers(), ask.delivery());
+        }
+        var headers = new LinkedHashMap<>(ask.headers());
+        headers.putFirst(ReplyOrder.CALLER, order.nameOf(caller));
+        return headers;
     }
 
     /** Returns the ask's remaining time, which lets the receiver skip asks that have timed out. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -31,7 +32,7 @@ final class OverflowQueue {
 
     private final Loop loop;
     private final Predicate<InboundMessage> delivery;
-    private final Map<ActorAddress, ActorBacklog> backlogs = new HashMap<>();
+    private final Map<ActorAddress, ActorBacklog> backlogs = new ConcurrentHashMap<>();
     private long bytes;
 
     /**
@@ -55,6 +56,11 @@ final class OverflowQueue {
     /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
     boolean hasBacklog(ActorAddress actor) {
         return !backlogs.isEmpty() && backlogs.containsKey(actor);
+    }
+
+    /** Thread-safe. */
+    boolean isEmpty() {
+        return backlogs.isEmpty();
     }
 
     /** Returns the actors for which messages are buffered. */

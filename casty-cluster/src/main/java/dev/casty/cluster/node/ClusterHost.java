@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.failure.AskFailures;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.RefCodec;
@@ -180,6 +181,27 @@ final class ClusterHost implements SystemHost {
     @Override
     public void uses(MarkedFeature feature) {
         wiring.versions().uses(feature);
+    }
+
+    @Override
+    public boolean hasLegacyPeers() {
+        return !wiring.links()
+                .negotiation()
+                .lacking(Capability.COLLECTION_EDITS, wiring.view().members())
+                .isEmpty();
+    }
+
+    @Override
+    public void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {
+        var order = wiring.order();
+        wiring.items().messages().afterBacklog(receiver, () -> {
+            var name = receiver.isTerminating() ? "" : order.nameOf(receiver);
+            if (!isReply) {
+                order.notifyInOrder(name, null, enqueue);
+            } else if (!order.delayReply(name, enqueue)) {
+                enqueue.run();
+            }
+        });
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 
 /** Dispatches each message from another node to the component that handles its kind. Runs on the event loop. */
@@ -47,8 +48,7 @@ record ItemDispatcher(
             case ItemKind.TO_ASKER -> replies.toAsker(from, item);
             case ItemKind.FAIL_ASKER -> replies.failAsker(item);
             case ItemKind.STOP -> stop(ActorAddress.read(item));
-            case ItemKind.WATCH, ItemKind.MOVED_WATCH ->
-                watch(from, readVarint(item), ActorAddress.read(item), kind == ItemKind.MOVED_WATCH);
+            case ItemKind.WATCH, ItemKind.MOVED_WATCH -> watch(from, item, kind == ItemKind.MOVED_WATCH);
             case ItemKind.UNWATCH ->
                 watches.onUnwatch(from, readVarint(item), actors.findWatched(ActorAddress.read(item)));
             case ItemKind.STOPPED -> watches.stopped(from, readVarint(item));
@@ -60,6 +60,8 @@ record ItemDispatcher(
             case ItemKind.STORE -> sharding.network().onAnnouncement(from, item);
             case ItemKind.REPLICATION, ItemKind.VERSION ->
                 sharding.storage().peers().onItem(kind, from, item);
+            case ItemKind.FRAGMENT ->
+                from.bulk().onFragment(item, whole -> sharding.storage().peers().onItem(readByte(whole), from, whole));
             case ItemKind.ACTIVATE -> sharding.locator().activate(from, item);
             case ItemKind.ACTIVATED -> sharding.locator().onActivationResponse(from, item);
             case ItemKind.LEAVING -> {
@@ -100,9 +102,12 @@ record ItemDispatcher(
         }
     }
 
-    private void watch(PeerLink from, long watchId, ActorAddress address, boolean hasMoved) {
+    private void watch(PeerLink from, ByteBuf item, boolean hasMoved) {
+        long watchId = readVarint(item);
+        var address = ActorAddress.read(item);
+        var watcher = item.isReadable() ? Primitives.readString(item, ActorAddress.MAX_NAME_BYTES) : "";
         var target =
                 address instanceof ActorAddress.Named named ? sharding.actors().watchedTarget(named.name()) : null;
-        watches.onWatch(from, watchId, actors.findWatched(address), target, hasMoved);
+        watches.onWatch(from, watchId, watcher, actors.findWatched(address), target, hasMoved);
     }
 }

@@ -31,10 +31,12 @@ import dev.casty.cluster.routing.ForwardingBudget;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.PendingSpawns;
 import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.routing.RecentTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.routing.RemoteWatches;
+import dev.casty.cluster.routing.RouteOrder;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.sharding.ShardContext;
 import dev.casty.cluster.sharding.ShardServices;
@@ -75,7 +77,8 @@ final class NodeComponents {
     private final HostedSystem local;
     private final PendingAsks pending = new PendingAsks();
     private final RemoteBarriers barriers = new RemoteBarriers();
-    private final RemoteWatches watches = new RemoteWatches();
+    private final RouteOrder order = new RouteOrder(this::targets);
+    private final RemoteWatches watches = new RemoteWatches(order);
     private final HandoverOrdering handovers = new HandoverOrdering();
     private final LostMessages lost;
     private final NamedTargets targets;
@@ -155,7 +158,7 @@ final class NodeComponents {
                 local,
                 loop,
                 links,
-                new OutboundMessages(pending, refs, limits),
+                new OutboundMessages(pending, refs, limits, order),
                 replies,
                 barriers,
                 watches,
@@ -165,6 +168,7 @@ final class NodeComponents {
                 settings.takeoverNanos());
         targets = new NamedTargets(context, mode.sharesJournal());
         match = new ProgramCompatibility(types);
+        PendingSpawns.serve(targets);
         var factory = new ClusteredActorFactory(local, types, refsInSpecs, match);
 
         // Actors without a shard.
@@ -220,7 +224,7 @@ final class NodeComponents {
         deadlocks = new DistributedDeadlockDetector(self, loop, links, local, actors);
         items = new ItemDispatcher(
                 actors,
-                new InboundMessages(self.address(), actors, refs, replies),
+                new InboundMessages(self.address(), actors, refs, replies, order),
                 new InboundReplies(pending, exports, refs, local, failures),
                 barriers,
                 watches,
@@ -355,6 +359,10 @@ final class NodeComponents {
 
     RemoteBarriers barriers() {
         return barriers;
+    }
+
+    RouteOrder order() {
+        return order;
     }
 
     RemoteWatches watches() {

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import org.slf4j.Logger;
 
 /**
  * Logs which actors move to and from this node. Moves that happen together are combined into one line. Runs on the
@@ -22,10 +22,12 @@ public final class OwnershipLog {
 
     private static final int MAX_MOVES = 100;
 
+    private static final String LOST = "gave up";
+
     private final Format format;
     private final StoreNetwork network;
     private final Loop loop;
-    private final Consumer<String> log;
+    private final Logger log;
     /** The shards of the current batch, grouped by log line. */
     private final Map<Line, List<Shard>> batch = new LinkedHashMap<>();
     /** The most recent lines, kept for inspection. */
@@ -41,7 +43,7 @@ public final class OwnershipLog {
         Optional<String> describe(List<Shard> shards, String circumstances);
     }
 
-    OwnershipLog(Format format, StoreNetwork network, Loop loop, Consumer<String> log) {
+    OwnershipLog(Format format, StoreNetwork network, Loop loop, Logger log) {
         this.format = format;
         this.network = network;
         this.loop = loop;
@@ -62,7 +64,7 @@ public final class OwnershipLog {
 
     /** Records that this node has lost a shard. */
     void lost(Shard shard, String reason) {
-        add(new Line("gave up", "because " + reason), shard);
+        add(new Line(LOST, "because " + reason), shard);
     }
 
     private void add(Line line, Shard shard) {
@@ -78,11 +80,15 @@ public final class OwnershipLog {
         var lines = Map.copyOf(batch);
         batch.clear();
         lines.forEach((line, shards) -> format.describe(shards, line.after())
-                .ifPresent(actors -> write(network.ownName() + " " + line.before() + " " + actors)));
+                .ifPresent(actors -> write(line, network.ownName() + " " + line.before() + " " + actors)));
     }
 
-    private void write(String text) {
-        log.accept(text);
+    private void write(Line line, String text) {
+        if (line.before().equals(LOST)) {
+            log.warn("{}", text);
+        } else {
+            log.info("{}", text);
+        }
         moves.addLast(new LoggedChange(loop.nanoTime(), text));
         if (moves.size() > MAX_MOVES) {
             moves.removeFirst();

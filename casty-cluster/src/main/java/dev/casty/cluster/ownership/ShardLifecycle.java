@@ -52,7 +52,7 @@ public final class ShardLifecycle implements LocalLease.Listener {
         policy = new NextOwnerPolicy(context.self(), roster, network);
         unavailable = new UnavailableShards(loop, settings);
         lookups = new PendingOwnerLookups(unavailable::onLookup);
-        log = new OwnershipLog(format, network, loop, LOG::info);
+        log = new OwnershipLog(format, network, loop, LOG);
         table = new OwnedShardTable(lease);
     }
 

@@ -1,19 +1,25 @@
 package dev.casty.cluster.replicated;
 
+import dev.casty.cluster.link.BulkChannel;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
 import dev.casty.cluster.replicated.eventual.EventualReplication;
+import dev.casty.cluster.replicated.journal.EntryLimit;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.replicated.ownership.ReplicaTransport;
 import dev.casty.cluster.replicated.quorum.ReplicationCodec;
 import dev.casty.cluster.replicated.quorum.ReplicationMessage;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.sharding.StoragePeers;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;
+import dev.casty.cluster.wire.PayloadCodec;
+import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
     private final PeerLinks links;
+    private final EntryLimit limit;
     private final PeerStorages storages;
     private final EmbeddedAuthority authority;
     private final EventualReplication eventual;
@@ -34,11 +41,13 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
 
     ReplicaNetwork(
             PeerLinks links,
+            EntryLimit limit,
             PeerStorages storages,
             EmbeddedAuthority authority,
             EventualReplication eventual,
             Supplier<@Nullable QuorumOwnership> ownership) {
         this.links = links;
+        this.limit = limit;
         this.storages = storages;
         this.authority = authority;
         this.eventual = eventual;
@@ -49,16 +58,51 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
 
     @Override
     public void send(long storageId, ReplicationMessage message) {
-        var peer = storages.livePeer(storageId);
-        if (peer != null) {
-            links.to(peer).send(out -> ReplicationCodec.write(out.writeByte(ItemKind.REPLICATION), message));
+        var link = linkTo(storageId);
+        boolean fits = !(message instanceof ReplicationMessage.Write write)
+                || link != null && limit.allows(link, write.key(), write.entries());
+        if (link != null && fits) {
+            link.bulk()
+                    .send(
+                            message.shard(),
+                            PayloadCodec.bytesOf(message.entries()),
+                            out -> ReplicationCodec.write(out.writeByte(ItemKind.REPLICATION), message));
         }
     }
 
-    @Override
-    public boolean isCongested(long storageId, long bytes) {
+    private @Nullable PeerLink linkTo(long storageId) {
         var peer = storages.livePeer(storageId);
-        return peer != null && links.to(peer).isCongested(bytes);
+        return peer == null ? null : links.to(peer);
+    }
+
+    @Override
+    public boolean isCongested(long storageId, long stateBytes, long bytesBeingRead) {
+        var link = linkTo(storageId);
+        return link != null && link.isCongested(bytesBeingRead + link.bulk().bytesAheadOf(stateBytes));
+    }
+
+    @Override
+    public boolean canSend(long storageId, String key, List<Entry> entries) {
+        var link = linkTo(storageId);
+        return link == null || limit.allows(link, key, entries);
+    }
+
+    @Override
+    public long sendProgress(long storageId, Shard shard) {
+        var bulk = knownChannel(storageId);
+        return bulk == null ? 0 : bulk.sendProgress(shard);
+    }
+
+    @Override
+    public long receiveProgress(long storageId) {
+        var bulk = knownChannel(storageId);
+        return bulk == null ? 0 : bulk.receiveProgress();
+    }
+
+    private @Nullable BulkChannel knownChannel(long storageId) {
+        var peer = storages.livePeer(storageId);
+        var link = peer == null ? null : links.known(peer);
+        return link == null ? null : link.bulk();
     }
 
     /** Makes the announcements say that this node's journal is stale, so that the peers treat its replicas as lost. */

@@ -7,6 +7,7 @@ import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
 import dev.casty.cluster.replicated.coordination.CoordinationRole;
@@ -15,6 +16,7 @@ import dev.casty.cluster.replicated.coordination.ExternalAuthority;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.replicated.eventual.EventualReplication;
 import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.journal.EntryLimit;
 import dev.casty.cluster.replicated.journal.GenerationJournal;
 import dev.casty.cluster.replicated.journal.ReplicatedJournal;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
@@ -53,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedStorage implements ShardStorage {
     private final ShardContext context;
+    private final EntryLimit limit;
     private final GenerationJournal journal;
     private final ShardServices services;
     private final ReplicaStore replicaStore;
@@ -83,6 +86,12 @@ public final class ReplicatedStorage implements ShardStorage {
         var loop = context.loop();
         var transport = context.transport();
         var name = context.self().address().toString();
+        limit = new EntryLimit(
+                context.limits(),
+                () -> context.links()
+                        .negotiation()
+                        .lacking(Capability.FRAGMENTS, context.view().members()),
+                text -> context.routing().local().warn(EntryLimit.class, text));
 
         // Local storage.
         var storage = privateJournal == null ? new MemoryJournal().open() : privateJournal;
@@ -122,7 +131,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 context.limits(),
                 services.actors(),
                 services.activator());
-        network = new ReplicaNetwork(context.links(), storages, embeddedAuthority, eventual, () -> ownership);
+        network = new ReplicaNetwork(context.links(), limit, storages, embeddedAuthority, eventual, () -> ownership);
         keyQueries = new KeyQueries(context.routing(), storages, shard -> strategyOf(shard.consistency()));
         if (authority != null) {
             createOwners(authority);
@@ -139,7 +148,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 name -> name.consistency() == Consistency.ONE ? eventual : quorums,
                 actors,
                 context.loop(),
-                context.limits(),
+                limit,
                 wakesActors,
                 context.closing(),
                 actors::onDeletion,

@@ -1,6 +1,7 @@
 package dev.casty.cluster.routing;
 
 import dev.casty.ActorSpec;
+import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
@@ -47,6 +48,9 @@ public final class ActorLookups<T> implements ActorLocator {
 
     /** The targets that had no spec when their lookup started. */
     private final Set<NamedTarget> onlyExisting = new HashSet<>();
+
+    /** The targets whose next miss is final. */
+    private final Set<NamedTarget> confirming = new HashSet<>();
 
     private long lastRequest;
     private boolean isExpiryScheduled;
@@ -113,6 +117,7 @@ public final class ActorLookups<T> implements ActorLocator {
     /** Ends a lookup that has succeeded or was abandoned. */
     public void end(NamedTarget target) {
         startTimes.remove(target);
+        confirming.remove(target);
         onlyExisting.remove(target);
     }
 
@@ -121,10 +126,25 @@ public final class ActorLookups<T> implements ActorLocator {
         if (!onlyExisting.contains(target)) {
             end(target);
             target.lookupFailed(error);
+        } else if (target.mayBeSpawning
+                && error.get() instanceof ActorStoppedException
+                && !confirming.contains(target)) {
+            target.mayBeSpawning = false;
+            PendingSpawns.find(target, isSpawning -> confirm(target, isSpawning));
         } else if (target.failUnlessSpawned(error)) {
             end(target);
         } else {
             locate(target);
+        }
+    }
+
+    /** Looks once more even without a pending spawn, because one may have completed since the last attempt. */
+    private void confirm(NamedTarget target, boolean isSpawning) {
+        if (!isSpawning || !retry(target)) {
+            confirming.add(target);
+            locate(target);
+        } else {
+            target.mayBeSpawning = true;
         }
     }
 

@@ -52,6 +52,10 @@ final class FollowingWatch implements ActorCommand, Watcher {
         this.watcher = watcher;
     }
 
+    Watcher watcher() {
+        return watcher;
+    }
+
     void cancel() {
         hasEnded.set(true);
         var last = detach;

@@ -48,6 +48,9 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     private volatile boolean spawnedHere;
     private volatile boolean pinned;
 
+    /** Whether a ref has been decoded since the other nodes were last asked for a {@linkplain PendingSpawns spawn}. */
+    volatile boolean mayBeSpawning;
+
     /** The last period in which {@link RecentTargets} retained this target. */
     volatile int retainedIn;
 
@@ -227,6 +230,11 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         return spec != null || unreportedSpec != null;
     }
 
+    /** Returns whether a spawn from this node is on its way. */
+    boolean isSpawning() {
+        return spec != null && route.isLocating();
+    }
+
     /** Returns the spec that a keyed actor's name implies. */
     ActorSpec<?> keyedSpec() {
         var key = Objects.requireNonNull(type().key(), "key");
@@ -237,7 +245,9 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     private static boolean startsKeyedActor(Object element) {
         return switch (element) {
             case ActorCommand command ->
-                !(command instanceof ActorCommand.Stop || command instanceof ActorCommand.Unwatch);
+                !(command instanceof ActorCommand.Stop
+                        || command instanceof ActorCommand.Unwatch
+                        || command instanceof RouteOrder.Delayed);
             case Barrier barrier -> false;
             case PendingAsk ask
             when ask.message() instanceof EventRequest request ->

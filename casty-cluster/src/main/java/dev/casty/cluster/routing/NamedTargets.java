@@ -102,7 +102,12 @@ public final class NamedTargets {
 
     /** Returns the proxy for a ref to the actor with this name. */
     ClusteredTarget refTarget(String name, ActorType<?, ?> type) {
-        return ActorPaths.isKeyed(name, type) ? keyedTarget(name, type) : target(name, type);
+        if (ActorPaths.isKeyed(name, type)) {
+            return keyedTarget(name, type);
+        }
+        var target = target(name, type);
+        target.mayBeSpawning = true;
+        return target;
     }
 
     /** Returns the proxy for a ref to a keyed actor. */
@@ -133,6 +138,17 @@ public final class NamedTargets {
     @Nullable
     public NamedTarget existingTarget(String name) {
         return cacheOf(shardOf(name)).existing(name);
+    }
+
+    /** Returns the other node to which messages for a name are being sent, or null if there is none. */
+    @Nullable
+    PeerLink linkTo(String name) {
+        var shard = shardOf(name);
+        var target = cacheOf(shard).existing(name);
+        if (target != null && target.route().destination() instanceof PeerLink link) {
+            return link;
+        }
+        return shard == null ? null : shard.owner();
     }
 
     private @Nullable ShardRoute shardOf(String name) {

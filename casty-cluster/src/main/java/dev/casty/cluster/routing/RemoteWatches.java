@@ -35,6 +35,11 @@ public final class RemoteWatches {
     private final Set<Long> replaced = ConcurrentHashMap.newKeySet();
 
     private final TakeoverStops takeoverStops = new TakeoverStops();
+    private final RouteOrder order;
+
+    public RemoteWatches(RouteOrder order) {
+        this.order = order;
+    }
 
     private record Following(NamedTarget target, Watcher watcher) {}
 
@@ -55,21 +60,25 @@ public final class RemoteWatches {
         long number = lastNumber.incrementAndGet();
         numbers.put(watch, number);
         byNumber.put(number, watch);
-        return send(kind, link, number, address) || !remove(number, watch);
+        return send(kind, link, number, address, order.nameOf(watcher)) || !remove(number, watch);
     }
 
     void unwatch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
         var number = numbers.remove(new OutgoingWatch(link.peer(), watched, watcher));
         if (number != null) {
             byNumber.remove(number);
-            send(ItemKind.UNWATCH, link, number, address);
+            send(ItemKind.UNWATCH, link, number, address, "");
         }
     }
 
-    private boolean send(int kind, PeerLink link, long number, ActorAddress address) {
+    /** Earlier versions ignore the watcher's name. */
+    private boolean send(int kind, PeerLink link, long number, ActorAddress address, String watcher) {
         return link.send(out -> {
             Primitives.writeVarint(out.writeByte(kind), number);
             address.write(out);
+            if (!watcher.isEmpty()) {
+                Primitives.writeString(out, watcher);
+            }
         });
     }
 
@@ -90,6 +99,7 @@ public final class RemoteWatches {
     /** Replaces the watches that a leaving peer relays. The routes to that peer must have been invalidated. */
     public void onPeerLeaving(PeerLink from) {
         leaving.add(from.peer());
+        order.flush(from);
         for (var each : watchesAt(from.peer())) {
             long number = each.getKey();
             var watch = each.getValue();
@@ -105,7 +115,7 @@ public final class RemoteWatches {
     private void release(PeerLink relay, long number, NamedTarget target) {
         if (byNumber.containsKey(number)) {
             replaced.add(number);
-            send(ItemKind.UNWATCH, relay, number, target.address());
+            send(ItemKind.UNWATCH, relay, number, target.address(), "");
         }
     }
 
@@ -129,8 +139,8 @@ public final class RemoteWatches {
             }
         }
         followedForPeers.keySet().stream()
-                .filter(each -> each.link().peer().equals(peer))
-                .sorted(Comparator.comparingLong(RemoteWatcher::number))
+                .filter(each -> each.link.peer().equals(peer))
+                .sorted(Comparator.comparingLong(each -> each.number))
                 .forEach(this::unfollowFor);
     }
 
@@ -176,13 +186,19 @@ public final class RemoteWatches {
     /**
      * Registers a remote watcher of a local actor.
      *
+     * @param name the watcher's cluster-wide name, or an empty string
      * @param actor the actor, or null if it is not running
      * @param target the actor's target if it is sharded and has not stopped, otherwise null
      * @param hasMoved whether the watch was in place at the actor's previous owner
      */
     public void onWatch(
-            PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget target, boolean hasMoved) {
-        var watcher = new RemoteWatcher(from, number);
+            PeerLink from,
+            long number,
+            String name,
+            @Nullable Watchable actor,
+            @Nullable NamedTarget target,
+            boolean hasMoved) {
+        var watcher = new RemoteWatcher(from, number, name);
         if (target != null && target.outlivesNode()) {
             followedForPeers.put(watcher, target);
             var watch = follow(target, watcher);
@@ -197,12 +213,12 @@ public final class RemoteWatches {
         } else if (actor != null) {
             actor.addWatcher(watcher);
         } else {
-            watcher.notifyStopped();
+            watcher.notifyInOrder();
         }
     }
 
     public void onUnwatch(PeerLink from, long number, @Nullable Watchable actor) {
-        var watcher = new RemoteWatcher(from, number);
+        var watcher = new RemoteWatcher(from, number, "");
         var target = followedForPeers.get(watcher);
         var watch = target == null ? null : following.get(new Following(target, watcher));
         if (watch != null) {
@@ -221,22 +237,50 @@ public final class RemoteWatches {
     /** Reports a stop to the watchers that still depend on this node, which might otherwise miss one. */
     public void abandonRelays() {
         followedForPeers.keySet().stream()
-                .sorted(Comparator.comparingLong(RemoteWatcher::number))
+                .sorted(Comparator.comparingLong(each -> each.number))
                 .forEach(each -> {
                     unfollowFor(each);
                     each.notifyStopped();
                 });
     }
 
-    /** A watcher on another node. */
-    private record RemoteWatcher(PeerLink link, long number) implements Watcher {
-        @Override
-        public void watchedStopped(Watchable watched) {
-            notifyStopped();
+    /** A watcher on another node, which its link and its number identify. */
+    final class RemoteWatcher implements Watcher {
+
+        private final PeerLink link;
+        private final long number;
+        final String name;
+
+        private RemoteWatcher(PeerLink link, long number, String name) {
+            this.link = link;
+            this.number = number;
+            this.name = name;
         }
 
-        void notifyStopped() {
+        @Override
+        public void watchedStopped(Watchable watched) {
+            notifyInOrder();
+        }
+
+        private void notifyInOrder() {
+            order.notifyInOrder(name, link, this::notifyStopped);
+            if (leaving.contains(link.peer())) {
+                order.flush(link);
+            }
+        }
+
+        private void notifyStopped() {
             link.send(out -> Primitives.writeVarint(out.writeByte(ItemKind.STOPPED), number));
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof RemoteWatcher that && link == that.link && number == that.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * link.peer().hashCode() + Long.hashCode(number);
         }
     }
 }

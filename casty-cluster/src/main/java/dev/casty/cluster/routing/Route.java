@@ -131,6 +131,11 @@ final class Route {
         return BufferResult.BUFFERED;
     }
 
+    /** Buffers a command if any messages are buffered, and returns whether it has. */
+    synchronized boolean addBehindMessages(ActorCommand command) {
+        return buffer != null && buffer.addBehindMessages(command);
+    }
+
     private boolean needsLookup(Object element) {
         return location == null && !(element instanceof Barrier);
     }

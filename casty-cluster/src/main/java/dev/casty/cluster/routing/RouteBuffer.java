@@ -66,6 +66,11 @@ final class RouteBuffer {
         return waiting.size() < MAX_WAITING && waiting.add(element);
     }
 
+    /** Like {@link #add}, but only behind a message, and even if the buffer is full. */
+    boolean addBehindMessages(ActorCommand command) {
+        return contains(element -> !(element instanceof Barrier)) && waiting.add(command);
+    }
+
     /** Adds another node's message, or returns false if it exceeds the node's budget. */
     boolean addForwarded(Object element, int payloadBytes, long deadline) {
         // Rejecting a barrier would let later messages overtake those that wait here.

@@ -2,6 +2,8 @@ package dev.casty.cluster.wire;
 
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,11 +13,19 @@ public final class PayloadCodec {
     /** The order is part of the wire protocol and the stored formats. */
     private static final List<Entry.Kind> KINDS = List.of(Entry.Kind.CHANGE, Entry.Kind.SNAPSHOT, Entry.Kind.DELETION);
 
+    private static final int MAX_ENTRY_HEADER_BYTES = 6;
+    private static final int MAX_COPIED_BYTES = 1 << 20;
+
     private PayloadCodec() {}
 
+    /** A composite buffer refers to the array instead of copying it, so the array must not change. */
     public static void writeBytes(ByteBuf out, byte[] bytes) {
         Primitives.writeVarint(out, bytes.length);
-        out.writeBytes(bytes);
+        if (out instanceof CompositeByteBuf parts) {
+            parts.capacity(parts.writerIndex()).addComponent(true, Unpooled.wrappedBuffer(bytes));
+        } else {
+            out.writeBytes(bytes);
+        }
     }
 
     public static byte[] readBytes(ByteBuf in, int maxLength) {
@@ -52,5 +62,19 @@ public final class PayloadCodec {
             entries.add(readEntry(in));
         }
         return entries;
+    }
+
+    /** Returns an upper bound for the encoded size of the entries. */
+    public static long bytesOf(List<Entry> entries) {
+        long bytes = 0;
+        for (var each : entries) {
+            bytes += each.payload().length + MAX_ENTRY_HEADER_BYTES;
+        }
+        return bytes;
+    }
+
+    /** Returns a buffer for writing about this many bytes, which doesn't copy the payloads if they are large. */
+    public static ByteBuf bufferFor(long bytes) {
+        return bytes > MAX_COPIED_BYTES ? Unpooled.compositeBuffer(Integer.MAX_VALUE) : Unpooled.buffer();
     }
 }

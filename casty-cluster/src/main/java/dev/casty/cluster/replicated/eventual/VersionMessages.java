@@ -1,6 +1,7 @@
 package dev.casty.cluster.replicated.eventual;
 
 import dev.casty.cluster.Consistency;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
@@ -26,7 +27,7 @@ final class VersionMessages {
     private static final int ACK = 3;
     private static final int REQUEST = 4;
     private static final int NONE = 5;
-    /** A chunk of a {@link #FULL} state that is too large for one message. */
+    /** A chunk of a {@link #FULL} state that is too large for one message, for a peer without fragments. */
     private static final int CHUNK = 6;
 
     private final PeerLinks links;
@@ -72,7 +73,7 @@ final class VersionMessages {
     // ---- outgoing
 
     void change(Peer to, String key, VectorVersion before, VectorVersion after, Entry entry) {
-        send(to, DELTA, key, out -> {
+        send(to, DELTA, key, entry.payload().length, out -> {
             before.write(out);
             after.write(out);
             PayloadCodec.writeEntry(out, entry);
@@ -80,6 +81,15 @@ final class VersionMessages {
     }
 
     void fullState(Peer to, String key, VersionedState current, @Nullable VersionedState base) {
+        long bytes =
+                PayloadCodec.bytesOf(current.entries()) + (base == null ? 0 : PayloadCodec.bytesOf(base.entries()));
+        if (links.to(to).supports(Capability.FRAGMENTS)) {
+            send(to, FULL, key, bytes, out -> {
+                current.write(out);
+                VersionStore.writeBase(out, base);
+            });
+            return;
+        }
         var encoded = Unpooled.buffer();
         current.write(encoded);
         VersionStore.writeBase(encoded, base);
@@ -105,7 +115,14 @@ final class VersionMessages {
 
     /** Returns whether too much data is already queued for a peer. */
     boolean isCongested(Peer peer) {
-        return links.to(peer).isCongested(0);
+        var link = links.to(peer);
+        return link.isCongested(link.bulk().bytesAheadOf(Long.MAX_VALUE));
+    }
+
+    /** Returns whether a peer accepts an entry as a {@link #change}. It accepts any full state. */
+    boolean accepts(Peer peer, Entry entry) {
+        return entry.payload().length <= limits.maxMessageBytes()
+                || links.to(peer).supports(Capability.FRAGMENTS);
     }
 
     void acknowledge(Peer to, String key, VectorVersion version) {
@@ -121,7 +138,11 @@ final class VersionMessages {
     }
 
     private void send(Peer to, int kind, String key, Consumer<ByteBuf> body) {
-        links.to(to).send(out -> {
+        send(to, kind, key, 0, body);
+    }
+
+    private void send(Peer to, int kind, String key, long payloadBytes, Consumer<ByteBuf> body) {
+        links.to(to).bulk().send(key, payloadBytes, out -> {
             Primitives.writeString(out.writeByte(ItemKind.VERSION).writeByte(kind), key);
             body.accept(out);
         });

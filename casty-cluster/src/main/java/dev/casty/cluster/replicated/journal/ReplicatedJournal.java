@@ -4,7 +4,6 @@ import dev.casty.cluster.hosting.DeferredCreations;
 import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.shard.StateUnavailableException;
@@ -31,7 +30,7 @@ public final class ReplicatedJournal implements StateJournal {
     private final Function<ShardedName, StateReplication> strategies;
     private final ResidentSpecs specs;
     private final Loop loop;
-    private final MessageLimits limits;
+    private final EntryLimit limit;
     private final boolean wakesActors;
     private final BooleanSupplier closing;
     private final Consumer<String> onDelete;
@@ -52,7 +51,7 @@ public final class ReplicatedJournal implements StateJournal {
             Function<ShardedName, StateReplication> strategies,
             ResidentSpecs specs,
             Loop loop,
-            MessageLimits limits,
+            EntryLimit limit,
             boolean wakesActors,
             BooleanSupplier closing,
             Consumer<String> onDelete,
@@ -60,7 +59,7 @@ public final class ReplicatedJournal implements StateJournal {
         this.strategies = strategies;
         this.specs = specs;
         this.loop = loop;
-        this.limits = limits;
+        this.limit = limit;
         this.wakesActors = wakesActors;
         this.closing = closing;
         this.onDelete = onDelete;
@@ -133,12 +132,8 @@ public final class ReplicatedJournal implements StateJournal {
             receipt.failed(StateUnavailableException.of(key, "its node is closing, and nothing was written"));
             return;
         }
-        int max = limits.maxMessageBytes();
-        if (payload.length > max) {
-            receipt.failed(new JournalException(
-                    "an entry of " + key + " has " + payload.length + " bytes, but replicas take at most " + max
-                            + " at once: change less per message, split the state over several actors, or raise"
-                            + " maxMessageBytes on all nodes"));
+        if (payload.length > limit.maxBytes()) {
+            receipt.failed(limit.exceededBy(key, payload.length));
             return;
         }
         var name = ShardedName.parse(key);
@@ -199,7 +194,7 @@ public final class ReplicatedJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(limits.maxMessageBytes(), specs.specOf(key));
+        return ShardedEntry.maxPayloadBytes(limit.maxBytes(), specs.specOf(key));
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     private final ShardLifecycle shards;
     private final OwnedShardTable table;
     private final BackupReplica backup;
-    private final ReplicaTraffic traffic = new ReplicaTraffic();
+    private final ReplicaTraffic traffic;
     private final ReplicaPlacement placement;
     private final ReplicaDrain drain;
     private final IdleShardRepair idle;
@@ -53,10 +53,11 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
         shards = new ShardLifecycle(context, generation, new ReplicaMoveFormat(store));
         table = shards.table();
         backup = new BackupReplica(store);
+        traffic = new ReplicaTraffic(transport);
         placement = new ReplicaPlacement(this, shards);
         drain = new ReplicaDrain(shards, store);
         idle = new IdleShardRepair(shards.roster(), store);
-        missing = new UnderReplicationMonitor(store, context.network(), LOG::warn);
+        missing = new UnderReplicationMonitor(store, context.network(), LOG);
         progress = new ReplicationLagTracker(context.network());
     }
 
@@ -121,7 +122,8 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
         for (var each : List.copyOf(table.all().values())) {
             if (primaryOf(each).isBusy()) {
                 primaryOf(each).tick(context.settings().writeTimeoutNanos());
-                if (shards.checkOpenTimeout(each)) {
+                if (shards.checkOpenTimeout(each)
+                        && !primaryOf(each).isTransferring(context.settings().writeTimeoutNanos())) {
                     placement.replaceUnresponsive(each);
                 }
             }
@@ -156,10 +158,14 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     public void received(long from, ReplicationMessage message) {
         switch (message) {
             // The owner has underestimated the states, or is of a version that requests all at once. It will retry.
-            case ReplicationMessage.Fetch any when transport.isCongested(from, store.bytesBeingRead()) -> {}
+            case ReplicationMessage.Fetch fetch
+            when transport.isCongested(from, store.bytes(fetch.shard(), fetch.key()), store.bytesBeingRead()) -> {}
             case ReplicationMessage.Request request -> {
                 if (shards.hasStarted() && drain.admits(request.shard(), request.epoch())) {
-                    backup.received(request, response -> transport.send(from, response));
+                    backup.received(
+                            request,
+                            response -> transport.send(from, response),
+                            (key, entries) -> transport.canSend(from, key, entries));
                 }
             }
             case ReplicationMessage.Response response -> {

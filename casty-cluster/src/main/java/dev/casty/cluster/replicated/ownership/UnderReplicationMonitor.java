@@ -8,8 +8,8 @@ import dev.casty.cluster.shard.Shard;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
 
 /**
  * Logs when this node's actors become under-replicated, and when they are fully replicated again. Brief replication lag
@@ -23,14 +23,14 @@ final class UnderReplicationMonitor {
 
     private final ReplicaStore store;
     private final StoreNetwork network;
-    private final Consumer<String> log;
+    private final Logger log;
     /** The number of actors that lack a replica, by storage ID. */
     private volatile Map<Long, Long> found = Map.of();
 
     private Map<Long, Long> logged = Map.of();
     private int stableChecks;
 
-    UnderReplicationMonitor(ReplicaStore store, StoreNetwork network, Consumer<String> log) {
+    UnderReplicationMonitor(ReplicaStore store, StoreNetwork network, Logger log) {
         this.store = store;
         this.network = network;
         this.log = log;
@@ -73,8 +73,11 @@ final class UnderReplicationMonitor {
         found = missing;
         if (stableChecks == STABLE_CHECKS && !missing.keySet().equals(logged.keySet())) {
             logged = missing;
-            log.accept(network.ownName()
-                    + (missing.isEmpty() ? ": its replicated actors have all their copies again" : describe()));
+            if (missing.isEmpty()) {
+                log.info("{}: its replicated actors have all their copies again", network.ownName());
+            } else {
+                log.warn("{}{}", network.ownName(), describe());
+            }
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -55,8 +56,14 @@ public final class BackupReplica {
         this.store = store;
     }
 
-    /** Handles a request. Responses go to {@code owner}, possibly after this method has returned. */
-    public void received(Request request, Consumer<ReplicationMessage> reply) {
+    /**
+     * Handles a request.
+     *
+     * @param reply gets the responses, possibly after this method has returned
+     * @param canSend whether the primary's node accepts the entries of a key
+     */
+    public void received(
+            Request request, Consumer<ReplicationMessage> reply, BiPredicate<String, List<Entry>> canSend) {
         long newest = store.epoch(request.shard());
         if (request.epoch() < newest) {
             reply.accept(new StaleEpoch(request.shard(), request.epoch(), newest));
@@ -64,7 +71,12 @@ public final class BackupReplica {
         }
         switch (request) {
             case StartRound start -> startRound(start, reply);
-            case Fetch fetch -> fetch(fetch, reply);
+            case Fetch fetch ->
+                store.read(fetch.key(), state -> {
+                    if (canSend.test(fetch.key(), state.entries())) {
+                        sendState(fetch, state, reply);
+                    }
+                });
             case Write write -> apply(write, reply);
         }
     }
@@ -93,10 +105,6 @@ public final class BackupReplica {
             page.add(new KeyHead(key, head));
         });
         reply.accept(new Heads(start.shard(), start.epoch(), start.round(), true, List.copyOf(page)));
-    }
-
-    private void fetch(Fetch fetch, Consumer<ReplicationMessage> reply) {
-        store.read(fetch.key(), state -> sendState(fetch, state, reply));
     }
 
     private static void sendState(Fetch fetch, ReplicaState state, Consumer<ReplicationMessage> reply) {

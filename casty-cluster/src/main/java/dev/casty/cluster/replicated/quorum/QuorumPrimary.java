@@ -58,6 +58,11 @@ public final class QuorumPrimary implements ShardPrimary {
     private final StateFetcher fetcher;
     private Baseline baseline = Baseline.NONE;
     private long position;
+
+    /** The progress of large entries at the last tick, and when it last changed; null if there have been none. */
+    private long sendProgress;
+
+    private @Nullable Long lastProgressAt;
     /** Whether this epoch continues one that was serving on the same node, so the local store is already up to date. */
     private volatile boolean continuesOwnership;
 
@@ -339,7 +344,14 @@ public final class QuorumPrimary implements ShardPrimary {
             }
         }
         fetcher.retry(now);
-        if (pending.hasOlderThan(now - timeoutNanos)) {
+        long progress = replicaSet.replicas().stream()
+                .mapToLong(each -> traffic.large.sendProgress(each, shard))
+                .sum();
+        if (progress != sendProgress) {
+            sendProgress = progress;
+            lastProgressAt = now;
+        }
+        if (pending.hasOlderThan(now - timeoutNanos) && !isTransferring(timeoutNanos)) {
             close("too few replicas responded within " + timeoutNanos / 1_000_000 + " ms; no response from "
                     + laggingReplicas());
         }
@@ -354,6 +366,11 @@ public final class QuorumPrimary implements ShardPrimary {
         }
         return "too few replicas are responding. Start " + laggingReplicas()
                 + ", or wait for other nodes to replace them";
+    }
+
+    /** Returns whether a large entry has advanced within the given time, so that a replica is slow but not silent. */
+    public boolean isTransferring(long withinNanos) {
+        return lastProgressAt != null && effects.nanoTime() - lastProgressAt < withinNanos;
     }
 
     private String laggingReplicas() {

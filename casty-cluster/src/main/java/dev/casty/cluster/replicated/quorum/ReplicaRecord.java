@@ -69,7 +69,7 @@ record ReplicaRecord(Part part, ReplicaHead head, List<Entry> entries) {
     }
 
     byte[] toBytes() {
-        var out = Unpooled.buffer();
+        var out = PayloadCodec.bufferFor(PayloadCodec.bytesOf(entries));
         out.writeByte(PARTS.indexOf(part));
         ReplicationCodec.writeHead(out, head);
         PayloadCodec.writeEntries(out, entries);

@@ -236,7 +236,7 @@ public final class ReplicaStore {
     }
 
     /** Returns the approximate size of a key's state. */
-    long bytes(Shard shard, String key) {
+    public long bytes(Shard shard, String key) {
         var known = shards.get(shard);
         var keyState = known == null ? null : known.keys.get(key);
         return keyState == null ? 0 : keyState.bytes;

@@ -50,6 +50,10 @@ final class ReplicaStream {
 
     private boolean pumping;
     private boolean synced;
+
+    /** Whether the backup's version can't take one of the states, so that this round will never be in sync. */
+    private boolean isBlocked;
+
     private long index;
     private long acknowledgedIndex;
     /** All writes up to this position are durable on the backup; -1 until the initial sync is. */
@@ -89,6 +93,7 @@ final class ReplicaStream {
     /** Abandons the current round, and returns its share of the windows. */
     void endRound() {
         round++;
+        isBlocked = false;
         heads.clear();
         headsComplete = false;
         differing = null;
@@ -164,7 +169,11 @@ final class ReplicaStream {
             return; // A read has completed synchronously, and the loop below continues.
         }
         pumping = true;
-        while (reading == null && differing == todo && !todo.isEmpty() && traffic.transfers.admits(replica, resume)) {
+        while (!isBlocked
+                && reading == null
+                && differing == todo
+                && !todo.isEmpty()
+                && traffic.transfers.admits(replica, resume)) {
             transfer(todo.removeFirst());
         }
         pumping = false;
@@ -202,6 +211,9 @@ final class ReplicaStream {
         reading = null;
         if (state.head().equals(ReplicaHead.NONE) || primary.storedHead(key).equals(ReplicaHead.NONE)) {
             requeue(key);
+        } else if (!traffic.large.canSend(replica, key, state.entries())) {
+            isBlocked = true;
+            requeue(key);
         } else {
             install(key, state);
         }
@@ -209,7 +221,7 @@ final class ReplicaStream {
         pump();
     }
 
-    /** Requeues a key that was dropped while it was being read, because it may have been recreated since. */
+    /** Requeues a key, for example because it was dropped during the read and may have been recreated since. */
     private void requeue(String key) {
         appendedDuringRead.clear();
         if (differing != null) {
@@ -261,7 +273,7 @@ final class ReplicaStream {
                         ? new Install(
                                 primary.shard(), primary.epoch(), round, ++index, key, true, true, head, List.of(entry))
                         : new Append(primary.shard(), primary.epoch(), round, ++index, key, head, entry));
-        writes.add(index, entry.payload().length + ReplicaTraffic.OVERHEAD_BYTES);
+        writes.add(index, ReplicaTraffic.chargeFor(entry));
         if (synced) {
             checkpoints.add(new Checkpoint(index, position));
         }

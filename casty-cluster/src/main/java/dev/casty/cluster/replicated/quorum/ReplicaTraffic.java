@@ -1,6 +1,7 @@
 package dev.casty.cluster.replicated.quorum;
 
 import dev.casty.cluster.shard.Shard;
+import dev.casty.journal.Entry;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -26,19 +27,27 @@ public final class ReplicaTraffic {
     /** The states that were requested from a previous replica, and are not durable here yet. */
     final ByteWindows fetches;
 
+    final LargeEntries large;
+
     /** The stores whose last fetch has stalled, oldest first. */
     private final SequencedSet<Long> stalled = new LinkedHashSet<>();
 
     private long estimate = INITIAL_ESTIMATE_BYTES;
 
-    public ReplicaTraffic() {
-        this(TRANSFER_BYTES, WRITE_BYTES);
+    public ReplicaTraffic(LargeEntries large) {
+        this(TRANSFER_BYTES, WRITE_BYTES, large);
     }
 
-    ReplicaTraffic(int transferBytes, int writeBytes) {
+    ReplicaTraffic(int transferBytes, int writeBytes, LargeEntries large) {
+        this.large = large;
         transfers = new ByteWindows(transferBytes);
         writes = new ByteWindows(writeBytes);
         fetches = new ByteWindows(transferBytes);
+    }
+
+    /** One snapshot doesn't fill the window, or the slower backup would get the whole state again after each. */
+    static long chargeFor(Entry write) {
+        return Math.min(write.payload().length + OVERHEAD_BYTES, WRITE_BYTES / 2);
     }
 
     /** Returns the bytes to reserve for a fetch. A replica doesn't report sizes, so this follows the recent maximum. */

@@ -11,6 +11,11 @@ public sealed interface ReplicationMessage {
     /** The epoch of the primary that sends or receives the message. */
     long epoch();
 
+    /** The journal entries that the message carries. */
+    default List<Entry> entries() {
+        return List.of();
+    }
+
     /** A message from a primary to a backup. */
     sealed interface Request extends ReplicationMessage {}
 
@@ -56,7 +61,12 @@ public sealed interface ReplicationMessage {
 
     /** Appends one entry to a state. */
     record Append(Shard shard, long epoch, int round, long index, String key, ReplicaHead head, Entry entry)
-            implements Write {}
+            implements Write {
+        @Override
+        public List<Entry> entries() {
+            return List.of(entry);
+        }
+    }
 
     /** The head of one key. */
     record KeyHead(String key, ReplicaHead head) {}

@@ -73,6 +73,7 @@ final class StateFetcher {
         private long reservedBytes;
         private long receivedBytes;
         private long lastProgress;
+        private long fragments;
         private boolean started;
         private boolean written;
 
@@ -152,6 +153,7 @@ final class StateFetcher {
         transfer.source = nextSource(transfer);
         transfer.next++;
         transfer.receivedBytes = 0;
+        transfer.fragments = traffic.large.receiveProgress(transfer.source);
         transfer.reservedBytes = traffic.estimatedFetchBytes();
         traffic.fetches.charge(transfer.source, transfer.reservedBytes);
         transfers.put(transfer.key, transfer);
@@ -194,6 +196,11 @@ final class StateFetcher {
 
     /** Restarts stalled transfers. */
     void retry(long now) {
+        for (var each : transfers.values()) {
+            long fragments = traffic.large.receiveProgress(each.source);
+            each.lastProgress = fragments == each.fragments ? each.lastProgress : now;
+            each.fragments = fragments;
+        }
         var stalled = transfers.values().stream()
                 .filter(each -> !each.written && now - each.lastProgress > STALL_TIMEOUT_NANOS)
                 .toList();

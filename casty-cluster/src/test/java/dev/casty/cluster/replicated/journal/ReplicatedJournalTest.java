@@ -2,6 +2,7 @@ package dev.casty.cluster.replicated.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -30,7 +31,7 @@ class ReplicatedJournalTest {
             name -> strategy,
             new FixedSpec(new EncodedSpec("Cart", new byte[0], true)),
             new SimulatedLoop(new VirtualScheduler()),
-            new MessageLimits(100),
+            new EntryLimit(new MessageLimits(100), () -> List.of(new NodeAddress("older", 7100)), warning -> {}),
             true,
             () -> closing,
             key -> {},
@@ -136,7 +137,7 @@ class ReplicatedJournalTest {
 
         assertThat(receipts)
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("replicas take at most 100 at once"),
+                        first -> assertThat(first).contains("replicas take at most 100 at once", "older:7100"),
                         second -> assertThat(second).contains("its node is closing"));
         assertThat(strategy.entries).isEmpty();
     }

@@ -106,7 +106,8 @@ class QuorumOwnershipTest {
 
     private void send(long store, ReplicationMessage message) {
         if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
-            loop.execute(() -> backups.get(store).received(order, answer -> protocol.received(store, answer)));
+            loop.execute(() -> backups.get(store)
+                    .received(order, answer -> protocol.received(store, answer), (key, entries) -> true));
         }
     }
 

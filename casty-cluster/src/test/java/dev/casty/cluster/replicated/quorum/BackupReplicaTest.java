@@ -21,10 +21,10 @@ class BackupReplicaTest {
         var replica = new BackupReplica(ReplicaStore.open(
                 new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {}));
         var replies = new ArrayList<ReplicationMessage>();
-        replica.received(new StartRound(shard, 2, 1), any -> {});
+        replica.received(new StartRound(shard, 2, 1), any -> {}, (key, entries) -> true);
         scheduler.runUntil(1_000_000_000);
 
-        replica.received(new StartRound(shard, 1, 1), replies::add);
+        replica.received(new StartRound(shard, 1, 1), replies::add, (key, entries) -> true);
 
         assertThat(replies).containsExactly(new StaleEpoch(shard, 1, 2));
     }

@@ -39,7 +39,7 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
             .toList();
 
     private final VirtualScheduler scheduler = new VirtualScheduler();
-    private final ReplicaTraffic traffic = new ReplicaTraffic(WINDOW_BYTES, WINDOW_BYTES);
+    private final ReplicaTraffic traffic = new ReplicaTraffic(WINDOW_BYTES, WINDOW_BYTES, new LargeEntries() {});
     private final ReplicaStore local = newStore();
     private final Map<Long, Backup> backups = Map.of(FAST, new Backup(FAST), SLOW, new Backup(SLOW));
     private final Map<Shard, QuorumPrimary> primaries = new TreeMap<>();
@@ -69,7 +69,9 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
             while (!queue.isEmpty()) {
                 var request = queue.remove();
                 replica.received(
-                        request, response -> primaries.get(request.shard()).received(id, (Response) response));
+                        request,
+                        response -> primaries.get(request.shard()).received(id, (Response) response),
+                        (key, entries) -> true);
             }
         }
     }

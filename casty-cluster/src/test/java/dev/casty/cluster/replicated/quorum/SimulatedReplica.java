@@ -48,7 +48,9 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
         store = ReplicaStore.open(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
         backup = new BackupReplica(store);
         // In tiny windows, transfers take turns and backups fall behind all the time.
-        traffic = random.nextBoolean() ? new ReplicaTraffic() : new ReplicaTraffic(1, 1);
+        traffic = random.nextBoolean()
+                ? new ReplicaTraffic(new LargeEntries() {})
+                : new ReplicaTraffic(1, 1, new LargeEntries() {});
         loop.schedule(TICK_NANOS, this::tick);
     }
 
@@ -186,7 +188,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
         var copy = throughTheWire(message);
         loop.execute(() -> {
             if (copy instanceof Request order) {
-                backup.received(order, answer -> world.send(this, from.number, answer));
+                backup.received(order, answer -> world.send(this, from.number, answer), (key, entries) -> true);
             } else if (primary != null) {
                 primary.received(from.id(), (Response) copy);
             }

@@ -2,11 +2,8 @@ package dev.casty.tests.guarantees.program;
 
 import static dev.casty.tests.fixtures.ExpectedFailure.ABORT_ENDS_EARLIER_WORK;
 import static dev.casty.tests.fixtures.ExpectedFailure.FAILED_STAGE_DEPENDS_ON_WAY;
-import static dev.casty.tests.fixtures.ExpectedFailure.LEAVE_LOSES_ONCE_REPLY;
 import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_LEAVES_TRACE;
 import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_WITH_DEFAULTS_1;
-import static dev.casty.tests.fixtures.ExpectedFailure.REF_OVERTAKES_SPAWN;
-import static dev.casty.tests.fixtures.ExpectedFailure.STOP_OVERTAKES_LAST_MESSAGE;
 
 import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
@@ -51,35 +48,13 @@ final class StepGenerator {
         for (int left = choices.between(3, restarts ? 4 : MAX_STEPS); left > 0; left--) {
             actions.addAll(restarts ? stepDuringRestart() : steps());
         }
-        return new Program(
-                storage,
-                defaults,
-                seed,
-                false,
-                List.of(),
-                actions.stream().flatMap(this::afterSpawn).toList());
-    }
-
-    /** Lets the named actor start before a step that watches it or sends it a plain message. */
-    private Stream<Action> afterSpawn(Action action) {
-        if (storage.isCluster()
-                && REF_OVERTAKES_SPAWN.isAvoided()
-                && action instanceof Action.Step step
-                && step.commands().stream().anyMatch(StepGenerator::needsNamedActor)) {
-            return Stream.of(new Action.Step(step.node(), NAMED, Way.ASK, List.of()), step);
-        }
-        return Stream.of(action);
-    }
-
-    private static boolean needsNamedActor(Command command) {
-        return command instanceof Command.Watch watch && watch.target().equals(NAMED)
-                || command instanceof Command.Tell tell && tell.receiver().equals(NAMED);
+        return new Program(storage, defaults, seed, false, List.of(), List.copyOf(actions));
     }
 
     /** A move loses the work in memory, so these steps have none. The client's node keeps running. */
     private List<Action> stepDuringRestart() {
         var actor = choices.oneOf(NAMES);
-        var way = LEAVE_LOSES_ONCE_REPLY.isAvoided() ? Way.ASK : choices.oneOf(List.of(Way.ASK, Way.ONCE));
+        var way = choices.oneOf(List.of(Way.ASK, Way.ONCE));
         var commands =
                 List.<Command>of(new Command.Deliver(other(actor), CHANGE), new Command.Defer(STAGE_MILLIS, false));
         return List.of(
@@ -184,8 +159,7 @@ final class StepGenerator {
     private List<Command> ending(String actor, String watcher) {
         var commands =
                 new ArrayList<>(some(() -> choices.oneIn(2) ? new Command.Tell(watcher, CHANGE) : output(actor)));
-        commands.removeIf(
-                each -> each instanceof Command.Tell && storage.isCluster() && STOP_OVERTAKES_LAST_MESSAGE.isAvoided());
+
         commands.add(choices.oneOf(
                 List.of(new Command.Stop(), new Command.Stop(), new Command.Delete(), new Command.StopChild())));
         return List.copyOf(commands);
