@@ -18,6 +18,7 @@ import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.spi.Target;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -202,6 +203,11 @@ final class ClusterHost implements SystemHost {
                 enqueue.run();
             }
         });
+    }
+
+    @Override
+    public void afterMessagesTo(Watcher watcher, Runnable notice) {
+        wiring.order().afterMessagesTo(watcher, notice);
     }
 
     @Override

@@ -257,6 +257,10 @@ public final class RemoteWatches {
             this.name = name;
         }
 
+        boolean isOrderedBy(RouteOrder other) {
+            return order == other;
+        }
+
         @Override
         public void watchedStopped(Watchable watched) {
             notifyInOrder();

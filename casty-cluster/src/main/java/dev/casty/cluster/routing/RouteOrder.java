@@ -5,6 +5,7 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.ReplyOrder;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.Watcher;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -35,18 +36,25 @@ public final class RouteOrder implements ReplyOrder {
 
     @Override
     public String nameOf(Object receiver) {
-        return switch (receiver) {
+        return switch (unwrap(receiver)) {
             case HostedActor cell -> Objects.requireNonNullElse(ActorPaths.nameOfPath(cell.path()), "");
-            case FollowingWatch watch -> nameOf(watch.watcher());
             case RemoteWatches.RemoteWatcher remote -> remote.name;
             default -> "";
+        };
+    }
+
+    private static Object unwrap(Object receiver) {
+        return switch (receiver) {
+            case FollowingWatch watch -> unwrap(watch.watcher());
+            case ActorCommand.TargetWatcher watch -> unwrap(watch.watcher());
+            default -> receiver;
         };
     }
 
     @Override
     public boolean delayReply(String receiver, Runnable reply) {
         var route = closedRoute(receiver);
-        var delayed = new Delayed(reply, null);
+        var delayed = new Delayed(reply, null, false);
         if (route == null || !route.addBehindMessages(delayed)) {
             return false;
         }
@@ -54,16 +62,38 @@ public final class RouteOrder implements ReplyOrder {
         return true;
     }
 
-    /** Runs a task that notifies a watcher, through a link or else on this node, behind the messages to that watcher. */
+    /** Runs a task that notifies a watcher, through a link or else on this node, behind the messages to it. */
     public void notifyInOrder(String watcher, @Nullable PeerLink link, Runnable notice) {
-        var delayed = new Delayed(notice, link);
+        enqueue(watcher, new Delayed(notice, link, link != null));
+    }
+
+    /**
+     * Orders the notice for a watcher that belongs to another node of this JVM, which has got a ref without serializing
+     * it. The watchers of this node call {@link #notifyInOrder} themselves.
+     */
+    public void afterMessagesTo(Watcher watcher, Runnable notice) {
+        var name = nameOf(watcher);
+        if (name.isEmpty() || isOfThisNode(unwrap(watcher), name)) {
+            notice.run();
+        } else {
+            enqueue(name, new Delayed(notice, null, true));
+        }
+    }
+
+    private boolean isOfThisNode(Object watcher, String name) {
+        var target = targets.get().existingTarget(name);
+        return watcher instanceof RemoteWatches.RemoteWatcher remote
+                ? remote.isOrderedBy(this)
+                : target != null && target.route().cell() == watcher;
+    }
+
+    private void enqueue(String watcher, Delayed notice) {
         synchronized (notices) {
-            notices.add(delayed);
+            notices.add(notice);
         }
         var route = closedRoute(watcher);
-        if (route == null || !route.addBehindMessages(delayed)) {
-            delayed.runBehind(
-                    link == null || watcher.isEmpty() ? null : targets.get().linkTo(watcher));
+        if (route == null || !route.addBehindMessages(notice)) {
+            notice.runBehind(watcher.isEmpty() ? null : targets.get().linkTo(watcher));
         }
     }
 
@@ -86,10 +116,12 @@ public final class RouteOrder implements ReplyOrder {
 
         private final Runnable task;
         private final @Nullable PeerLink via;
+        private final boolean leavesNode;
         private final AtomicBoolean hasRun = new AtomicBoolean();
 
-        private Delayed(Runnable task, @Nullable PeerLink via) {
+        private Delayed(Runnable task, @Nullable PeerLink via, boolean leavesNode) {
             this.task = task;
+            this.leavesNode = leavesNode;
             this.via = via;
         }
 
@@ -105,7 +137,7 @@ public final class RouteOrder implements ReplyOrder {
 
         /** A notice that a third node relays has to wait until the messages have arrived on their own link. */
         private void runBehind(@Nullable PeerLink ofMessages) {
-            if (via == null || ofMessages == null || ofMessages == via) {
+            if (!leavesNode || ofMessages == null || ofMessages == via) {
                 run();
             } else {
                 var context = targets.get().context();

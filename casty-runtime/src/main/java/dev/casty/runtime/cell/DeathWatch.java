@@ -218,7 +218,7 @@ final class DeathWatch {
         if (cell.hasMoved()) {
             watcher.watchedMoved(cell);
         } else {
-            watcher.watchedStopped(cell);
+            cell.environment().afterMessagesTo(watcher, () -> watcher.watchedStopped(cell));
         }
     }
 

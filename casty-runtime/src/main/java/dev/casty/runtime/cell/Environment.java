@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.cell.budget.MemoryBudget;
@@ -176,5 +177,10 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Needed only if processes take turns at the journal. */
     default Revalidation revalidation() {
         throw new IllegalStateException("this system has its journal to itself");
+    }
+
+    /** Runs a task that notifies a watcher, once that can't overtake this system's messages to it. */
+    default void afterMessagesTo(Watcher watcher, Runnable notice) {
+        notice.run();
     }
 }

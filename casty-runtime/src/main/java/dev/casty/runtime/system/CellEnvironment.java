@@ -12,6 +12,7 @@ import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
@@ -491,6 +492,15 @@ final class CellEnvironment implements Environment {
             receiver.enqueue(element);
         } else {
             host.enqueueInOrder(receiver, isReply, () -> receiver.enqueue(element));
+        }
+    }
+
+    @Override
+    public void afterMessagesTo(Watcher watcher, Runnable notice) {
+        if (host == null) {
+            notice.run();
+        } else {
+            host.afterMessagesTo(watcher, notice);
         }
     }
 

@@ -105,4 +105,9 @@ public interface SystemHost {
 
     /** Whether an ask has failed because the receiver's node doesn't know the type of its message or its actor. */
     boolean isUnknownMessage(AskException failure);
+
+    /** Runs a task that notifies a watcher, once that can't overtake this node's messages to it. */
+    default void afterMessagesTo(Watcher watcher, Runnable notice) {
+        notice.run();
+    }
 }

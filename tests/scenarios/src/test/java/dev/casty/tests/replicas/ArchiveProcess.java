@@ -34,7 +34,7 @@ final class ArchiveProcess {
     /** Takes the journal's directory, the port, and the addresses of the founders. */
     public static void main(String[] args) throws IOException {
         var founders = Arrays.copyOfRange(args, 2, args.length);
-        var config = ClusterConfig.local()
+        var config = ClusterConfig.lan()
                 .port(Integer.parseInt(args[1]))
                 .seeds(founders)
                 .founders(founders)

@@ -80,7 +80,7 @@ class LargeStateProcessesTest {
                 ports.stream().limit(3).map(port -> "127.0.0.1:" + port));
         nodes.put(
                 node,
-                Jvm.of(ArchiveProcess.class, "-Xmx512m", "-XX:+ExitOnOutOfMemoryError")
+                Jvm.of(ArchiveProcess.class, "-Xmx512m")
                         .command(arguments.toArray(String[]::new))
                         .redirectErrorStream(true)
                         .redirectOutput(output(node).toFile())

@@ -14,6 +14,8 @@ import java.util.List;
 final class Foreman {
     record Assign(ContractorRef contractor, int reports) {}
 
+    record Watch(ContractorRef contractor) {}
+
     record Note(String text) {}
 
     record Notes() {}
@@ -29,6 +31,11 @@ final class Foreman {
                 order.contractor().askAsync(new Contractor.Work(ctx.self(), order.reports())),
                 (self, reply) -> notes.add(reply),
                 (self, failure) -> notes.add(failure.toString()));
+    }
+
+    @On
+    void watch(Watch order, ForemanContext ctx) {
+        ctx.watch(order.contractor(), new Note("stopped"));
     }
 
     @On

@@ -3,6 +3,8 @@ package dev.casty.tests.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
@@ -41,13 +43,32 @@ class OrderBetweenTwoActorsTest {
                         seed, 3, cluster -> check(cluster::node, cluster::advance)));
     }
 
+    @Test
+    void aNoticeAlsoWaitsIfATestPassesALocalRefThroughAnotherNode() {
+        ClusterSimulation.run(1, 3, cluster -> {
+            for (int pair = 0; pair < PAIRS; pair++) {
+                var contractor = cluster.node(1).actor("contractor-" + pair, ContractorRef.spec());
+                var foreman = ForemanRef.of(cluster.node(0), pair);
+                foreman.ask(new Foreman.Watch(contractor));
+                cluster.advance(Duration.ofSeconds(1));
+                contractor.send(new Contractor.Quit(ForemanRef.of(cluster.node(1), pair)));
+                cluster.advance(Duration.ofSeconds(1));
+
+                assertThat(foreman.ask(new Foreman.Notes())).containsExactly("goodbye", "stopped");
+            }
+        });
+    }
+
     private static void check(IntFunction<ActorSystem> nodes, Consumer<Duration> advance) {
         for (int pair = 0; pair < PAIRS; pair++) {
             int reports = pair % 4;
             var node = nodes.apply(pair % 3);
             var foreman = ForemanRef.of(node, pair);
             foreman.ask(new Foreman.Notes());
-            foreman.ask(new Foreman.Assign(node.actor("contractor-" + pair, ContractorRef.spec()), reports));
+            var spec = node instanceof ClusterSystem
+                    ? ContractorRef.spec().scope(ClusterScope.cluster())
+                    : ContractorRef.spec();
+            foreman.ask(new Foreman.Assign(node.actor("contractor-" + pair, spec), reports));
             advance.accept(Duration.ofSeconds(2));
 
             assertThat(foreman.ask(new Foreman.Notes()))
