@@ -120,7 +120,17 @@ class ArchitectureTest {
             entry("replicated.paxos", Set.of(API, "authority", "storage", "transport", "wire")),
             entry(
                     "replicated.journal",
-                    Set.of("authority", "hosting", "lease", "messaging", "replicated.versions", "shard", "transport")),
+                    Set.of(
+                            API,
+                            "authority",
+                            "hosting",
+                            "lease",
+                            "link",
+                            "membership",
+                            "messaging",
+                            "replicated.versions",
+                            "shard",
+                            "transport")),
             entry(
                     "replicated.keys",
                     Set.of("hosting", "link", "membership", "routing", "shard", "storage", "transport", "wire")),
@@ -175,7 +185,8 @@ class ArchitectureTest {
                             "storage",
                             "transport",
                             "view",
-                            "wakeup")),
+                            "wakeup",
+                            "wire")),
             // The conversions and repairs of stopped clusters.
             entry(
                     "offline",

@@ -79,7 +79,8 @@ class UnnamedPackageTest {
     @Test
     void aTypeMayHaveAnyNameThatGeneratedCodeUses() {
         var names = generatedNames(CLASS_NAME);
-        assertThat(names).contains("Wire", "State", "BaseHandlers", "Till_SoldCodec", "Target", "String");
+        assertThat(names)
+                .contains("Wire", "State", "BaseHandlers", "Till_PayCodec", "Till_Sold_Codec", "Target", "String");
 
         var components = names.stream().map(each -> each + " a" + each).collect(joining(", "));
         var types = names.stream().map(each -> "enum " + each + " { ONE }").collect(joining("\n"));

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -61,6 +62,7 @@ class CodecsTest {
                         Arrays.stream(Codecs.class.getDeclaredFields()),
                         Arrays.stream(Codecs.class.getDeclaredMethods()))
                 .filter(member -> Modifier.isPublic(member.getModifiers()))
+                .filter(member -> !(member instanceof Method method && method.getReturnType() == boolean.class))
                 .map(Member::getName)
                 .collect(toSet());
 

@@ -13,6 +13,7 @@ import dev.casty.processor.read.source.SourceFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -75,17 +76,17 @@ final class UnreadableSharing {
     }
 
     private boolean isGenerated(VariableElement field) {
-        return field.getEnclosingElement().equals(actor) && Sagas.behind(actor).isPresent();
+        return ownerOf(field).equals(actor) && Sagas.behind(actor).isPresent();
     }
 
     private boolean isReadable(VariableElement field) {
-        var owner = (TypeElement) field.getEnclosingElement();
+        var owner = ownerOf(field);
         return !KotlinClass.isKotlin(owner) && !files.textOf(owner).isEmpty();
     }
 
     /** Kotlin's {@code setOf} returns a modifiable set, which a program may share because its type is read-only. */
     private static boolean isReadOnly(VariableElement field) {
-        return KotlinClass.of((TypeElement) field.getEnclosingElement()).stream()
+        return KotlinClass.of(ownerOf(field)).stream()
                 .flatMap(each -> each.metadata().properties().stream())
                 .anyMatch(each -> field.getSimpleName().contentEquals(each.field())
                         && READ_ONLY.matcher(each.type().className()).matches());
@@ -123,5 +124,9 @@ final class UnreadableSharing {
     private static Stream<VariableElement> fieldsOf(TypeElement type) {
         return ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
                 .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+    }
+
+    private static TypeElement ownerOf(VariableElement field) {
+        return (TypeElement) Objects.requireNonNull(field.getEnclosingElement(), "owner");
     }
 }

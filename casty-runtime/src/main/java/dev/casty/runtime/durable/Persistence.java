@@ -130,11 +130,11 @@ public final class Persistence {
     // ---- recovery
 
     /** See {@link InitialCollections#forRecovery}. */
-    public Object instanceToRecover(InitialCollections.Factory<Object> factory) throws Throwable {
+    public Object instanceToRecover(InitialCollections.InstanceFactory<Object> factory) throws Throwable {
         var created = factory.create();
-        boolean isFirst =
-                InitialCollections.areUnknown(state.type()) && recovery.load().namesClass();
-        return isFirst ? InitialCollections.forRecovery(state.type(), created, factory) : created;
+        boolean needsCheck = InitialCollections.areUnknown(state.type(), created)
+                && recovery.load().namesClass();
+        return needsCheck ? InitialCollections.forRecovery(state.type(), created, factory) : created;
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */

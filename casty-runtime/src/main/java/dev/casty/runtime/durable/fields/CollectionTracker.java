@@ -12,11 +12,9 @@ import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -238,14 +236,14 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         if (log != null && isLogComplete && !log.isEdited()) {
             return null;
         }
-        var logged = log == null || baseline != null && retainedChanges > 0 ? null : logged(actor, log);
+        var logged = log == null || baseline != null && retainedChanges > 0 ? null : logged(log);
         if (logged != null
                 && isLogComplete
                 && (hasValueElements() || !elements().wasMutable())) {
             return logged;
         }
         if (log == null || !isLogComplete || retainedChanges == 0 && !log.needsFullWrite() && isEditable()) {
-            retainedChanges = isEmpty(collection) ? 0 : RETAINED_CHANGES;
+            retainedChanges = FieldContents.isEmpty(collection) ? 0 : RETAINED_CHANGES;
         }
         if (baseline != null && current != null) {
             return compare(actor, baseline, null);
@@ -259,12 +257,8 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
                         log != null && log.isEdited() ? logged : null);
     }
 
-    private static boolean isEmpty(@Nullable Object value) {
-        return value instanceof Map<?, ?> map ? map.isEmpty() : value == null || ((Collection<?>) value).isEmpty();
-    }
-
     /** Returns the logged edits, or null if they can't be written. */
-    private @Nullable FieldChange logged(A actor, TrackedCollection log) {
+    private @Nullable FieldChange logged(TrackedCollection log) {
         if (log.needsFullWrite() || log.isEdited() && (hasForeignCodec || differsFromJournal || !isEditable())) {
             return null;
         }
@@ -342,16 +336,27 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         }
     }
 
-    /** Puts the original collection back first, so that one that the handler has assigned is not overwritten. */
+    /** An equal collection counts too, because it may be another field's. */
+    @Override
+    boolean isChanged(A actor) {
+        return hasValueElements() && current(actor) != collection || super.isChanged(actor);
+    }
+
+    /**
+     * A wrapper is refilled in place, and a plain collection is copied. The handler may have moved the original into a
+     * field that looks unchanged, so it is unwrapped unless it is a collection of values that has stayed here.
+     */
     @Override
     void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
-        type.recorded(actor, field, new FieldAssignment(collection));
-        if (isChanged(actor)) {
-            var before = baseline;
-            refillsInPlace &= current(actor) == collection;
-            super.rollBack(actor, whole, laterEdits);
-            differsFromJournal |= before != null && baseline != null && !baseline.canFollow(before);
+        boolean hasStayed = current(actor) == collection;
+        if (!hasStayed || !hasValueElements()) {
+            var original = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
+            type.recorded(actor, field, new FieldAssignment(original));
         }
+        var before = baseline;
+        refillsInPlace &= hasStayed;
+        super.rollBack(actor, whole, laterEdits);
+        differsFromJournal |= before != null && baseline != null && !baseline.canFollow(before);
     }
 
     @Override

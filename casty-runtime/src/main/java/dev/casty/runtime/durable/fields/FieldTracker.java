@@ -255,7 +255,7 @@ abstract class FieldTracker<A> {
     }
 
     /** Whether the field differs from the baseline. A value that can't be encoded does. */
-    final boolean isChanged(A actor) {
+    boolean isChanged(A actor) {
         try {
             return detect(actor) != null;
         } catch (RuntimeException e) { // from a codec, or from a @SaveState method

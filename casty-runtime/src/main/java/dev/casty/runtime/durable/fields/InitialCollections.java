@@ -36,18 +36,31 @@ public final class InitialCollections {
 
     private InitialCollections() {}
 
-    /** Whether the class has fields that may be shared, and no instance has claimed their collections yet. */
-    public static boolean areUnknown(StateType<?> type) {
-        return !HAS_INSTANCE.get(type.getClass()).get()
-                && IntStream.range(0, type.size()).anyMatch(type::mayBeShared);
+    /**
+     * Whether a new instance may have a constant that no other instance has claimed: it is the first of its class, or
+     * it starts with contents, which its arguments may have selected.
+     */
+    public static <A> boolean areUnknown(StateType<A> type, A instance) {
+        for (int field = 0; field < type.size(); field++) {
+            var collection = type.mayBeShared(field)
+                    ? FieldContents.of(type, instance, field).collection()
+                    : null;
+            if (collection != null
+                    && !ElementEncoder.isImmutable(collection)
+                    && !CLAIMED.containsKey(new Key(collection))
+                    && (!HAS_INSTANCE.get(type.getClass()).get() || !FieldContents.isEmpty(collection))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
-     * Returns the instance into which to restore a stored state. The first instance of a class only claims its
+     * Returns the instance into which to restore a stored state. One that may have a constant only claims its
      * collections and is replaced, so that a constant is recognized before anything is filled into it.
      */
-    public static <A> A forRecovery(StateType<A> type, A instance, Factory<A> factory) throws Throwable {
-        if (!areUnknown(type)) {
+    public static <A> A forRecovery(StateType<A> type, A instance, InstanceFactory<A> factory) throws Throwable {
+        if (!areUnknown(type, instance)) {
             return instance;
         }
         A second;
@@ -64,7 +77,7 @@ public final class InitialCollections {
     }
 
     /** Creates an instance of an actor's class. */
-    public interface Factory<A> {
+    public interface InstanceFactory<A> {
         A create() throws Throwable;
     }
 

@@ -80,7 +80,8 @@ final class ScratchActors implements ViewStore.RowSource {
                 return new Row(null, true);
             }
             dependsOnState = false;
-            InitialCollections.Factory<Object> factory = () -> spec.factory().create(provisions);
+            InitialCollections.InstanceFactory<Object> factory =
+                    () -> spec.factory().create(provisions);
             var instance = factory.create();
             dependsOnState = state.version() <= type.version();
             return compute(instance, factory, type, journalKey, entries);
@@ -105,7 +106,7 @@ final class ScratchActors implements ViewStore.RowSource {
     @SuppressWarnings("unchecked") // the instances and the state type belong to the same class
     private <A> Row compute(
             Object instance,
-            InitialCollections.Factory<Object> factory,
+            InitialCollections.InstanceFactory<Object> factory,
             StateType<A> type,
             String path,
             List<Entry> entries)

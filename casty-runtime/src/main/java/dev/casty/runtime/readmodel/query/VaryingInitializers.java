@@ -2,7 +2,7 @@ package dev.casty.runtime.readmodel.query;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.Platform;
-import dev.casty.runtime.durable.fields.InitialCollections.Factory;
+import dev.casty.runtime.durable.fields.InitialCollections.InstanceFactory;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.spi.StateType;
 import java.time.Duration;
@@ -34,7 +34,8 @@ final class VaryingInitializers {
     }
 
     /** Returns whether an actor's row varies with the initial value of one of these fields. Overwrites those fields. */
-    <A> boolean affectRow(StateType<A> type, A actor, List<Integer> fields, Factory<A> factory, StateEncoder encoder)
+    <A> boolean affectRow(
+            StateType<A> type, A actor, List<Integer> fields, InstanceFactory<A> factory, StateEncoder encoder)
             throws Throwable {
         var view = Objects.requireNonNull(type.view(), "view");
         for (int field : fields) {
@@ -51,7 +52,7 @@ final class VaryingInitializers {
         return false;
     }
 
-    private <A> List<byte[]> examples(StateType<A> type, int field, Factory<A> factory, StateEncoder encoder)
+    private <A> List<byte[]> examples(StateType<A> type, int field, InstanceFactory<A> factory, StateEncoder encoder)
             throws Throwable {
         var known = examples.get(new Field(type, field));
         if (known == null) {

@@ -40,10 +40,10 @@ public class PrecompiledSuperclassTest {
 
     /** Writes one list through an alias, and starts another as a constant that it copies before a change. */
     public static class Library implements Shelf {
-        static final List<String> DEFAULT_TAGS = new ArrayList<>(List.of("new"));
+        static List<String> defaultTags = new ArrayList<>(List.of("new"));
 
         public List<String> entries = new ArrayList<>();
-        public List<String> tags = DEFAULT_TAGS;
+        public List<String> tags = defaultTags;
         final transient Consumer<String> log = entries::add;
 
         @Override
@@ -82,12 +82,13 @@ public class PrecompiledSuperclassTest {
                 sim.crash();
                 heir.apply("a").run(shelf -> add(shelf, "a2"));
                 sim.crash();
+                Library.defaultTags = new ArrayList<>(Library.defaultTags); // as if an argument selected another one
 
                 assertThat(heir.apply("a").run(shelf -> add(shelf, "a3"))).isEqualTo("[a1, a2, a3] [new, a1, a2, a3]");
                 assertThat(heir.apply("b").run(shelf -> add(shelf, "b2"))).isEqualTo("[b1, b2] [new, b1, b2]");
                 assertThat(heir.apply("c").run(shelf -> add(shelf, "c1"))).isEqualTo("[c1] [new, c1]");
             }));
         }
-        assertThat(Library.DEFAULT_TAGS).containsExactly("new");
+        assertThat(Library.defaultTags).containsExactly("new");
     }
 }

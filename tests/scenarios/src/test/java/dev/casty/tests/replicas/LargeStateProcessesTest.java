@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Jvm;
-import dev.casty.depth.Rotating;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each node in a JVM of its own, which exits if it runs out of memory. */
-@Rotating
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release", disabledReason = "it needs the whole machine")
 class LargeStateProcessesTest {
     private static final int MEGABYTE = 1_000_000;
     private static final String NUMBER = "-?\\d+";

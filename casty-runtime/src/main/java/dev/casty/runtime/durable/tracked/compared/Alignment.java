@@ -15,6 +15,8 @@ final class Alignment {
     /** The content that must agree, because a single number or enum constant often agrees by chance. */
     private static final int ANCHOR_BYTES = 64;
 
+    private static final int MULTIPLIER = 1_000_003;
+
     private final Elements before;
     private final Elements after;
     private int oldEnd;
@@ -89,15 +91,18 @@ final class Alignment {
         return new Hunk(oldStart, oldLeft, newStart, newLeft);
     }
 
-    /** Hashes the content from an index on. A collision only ends a hunk early. */
+    /** Hashes the content from an index on. One entry of a map is enough. A collision only ends a hunk early. */
     private static int anchor(Elements elements, int start) {
+        if (elements.values != null) {
+            return MULTIPLIER * Arrays.hashCode(elements.keys.encoded(start))
+                    + Arrays.hashCode(elements.values.encoded(start));
+        }
         int hash = 0;
         int bytes = 0;
         for (int index = start; index < elements.size() && bytes < ANCHOR_BYTES; index++) {
-            for (var each : elements.columns()) {
-                var encoding = each.encoded(index);
-                hash = 1_000_003 * hash + Arrays.hashCode(encoding);
-                bytes += encoding.length;
+            for (byte each : elements.keys.encoded(index)) {
+                hash = MULTIPLIER * hash + each;
+                bytes++;
             }
         }
         return hash;

@@ -132,6 +132,9 @@ final class Column {
 
     /** Whether a decoded copy of a key finds the key in a recovered collection, which that of an array doesn't. */
     boolean isEqualToItsCopy(int index) {
+        if (objects[index] instanceof String || objects[index] instanceof Integer || objects[index] instanceof Long) {
+            return true;
+        }
         Supplier<@Nullable Object> copy = () -> encoder.reader(encoded(index)).unpackNullable(codec);
         var first = copy.get();
         var second = copy.get();

@@ -92,4 +92,9 @@ public final class FieldContents implements Recorder {
             @Nullable C other, Codec<E> element) {
         return take(other, Kind.OTHER, element);
     }
+
+    /** Whether the value of a collection field is null or has no elements. */
+    public static boolean isEmpty(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map.isEmpty() : value == null || ((Collection<?>) value).isEmpty();
+    }
 }
