@@ -274,7 +274,9 @@ class MovingActorsTest {
                 assertThat(log.lines())
                         .anyMatch(each ->
                                 each.contains("starts a timer for MovingActorsTest.Member.Signal in a start hook"))
-                        .anyMatch(
+                        .anyMatch(each ->
+                                each.contains("starts a watch for MovingActorsTest.Forgetful.Gone in a handler"))
+                        .noneMatch(
                                 each -> each.contains("starts a watch for MovingActorsTest.Member.Signal in a handler"))
                         .anyMatch(each -> each.contains(
                                 "has lost its watch for MovingActorsTest.Forgetful.Gone, because it is moving"))

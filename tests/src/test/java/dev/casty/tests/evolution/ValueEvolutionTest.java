@@ -74,7 +74,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void editsOfAFieldThatIsNoLongerACollectionAreRejectedWithAFix() {
+    void aListWithEditsCanBecomeAnArray() {
         var before = version("""
             List<String> names = new ArrayList<>();
             void act(String what) { names.add(what); }
@@ -83,21 +83,15 @@ class ValueEvolutionTest extends Evolution {
         before.run(journal, "cup");
         before.run(journal, "pot"); // edits, and no whole list
 
-        assertThatThrownBy(() -> version("""
+        assertThat(version("""
             String[] names = {};
             void act(String what) { }
-            String show() { return ""; }
-            """).run(journal, ""))
-                .extracting(Evolution::messages)
-                .asString()
-                .contains(
-                        "the field names of shop.Cart can't be read back",
-                        "no longer a Map, List, Set or Deque. Restore its type",
-                        "Has its type changed?");
+            String show() { return String.join(" ", names); }
+            """).run(journal, "")).isEqualTo("cup pot");
     }
 
     @Test
-    void setEditsCannotBeReadAsListEdits() {
+    void aSetsEditsKeepTheirMeaningWhenItBecomesAList() {
         var set = version("""
             Set<Integer> numbers = new LinkedHashSet<>(List.of(0, 1, 2));
             void act(String what) { if (!numbers.remove(Integer.valueOf(what))) { numbers.add(7); } }
@@ -106,14 +100,13 @@ class ValueEvolutionTest extends Evolution {
         set.run(journal, "3");
         assertThat(set.run(journal, "0")).isEqualTo("[1, 2, 7]");
 
-        assertThatThrownBy(() -> version("""
+        var list = version("""
             List<Integer> numbers = new ArrayList<>();
-            void act(String what) { }
+            void act(String what) { numbers.add(1, Integer.valueOf(what)); }
             String show() { return "" + numbers; }
-            """).run(journal, ""))
-                .extracting(Evolution::messages)
-                .asString()
-                .contains("the field numbers of shop.Cart can't be read back", "Has its type changed?");
+            """);
+        assertThat(list.run(journal, "7")).isEqualTo("[1, 7, 2, 7]");
+        assertThat(list.run(journal, "0")).isEqualTo("[1, 0, 7, 2, 7]");
     }
 
     @Test

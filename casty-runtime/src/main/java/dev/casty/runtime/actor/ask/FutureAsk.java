@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * callback runs on the thread that attaches it. One gap remains: if {@code CompletableFuture.allOf} or {@code anyOf}
  * races with the reply, a worker may complete the combined future.
  */
-public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnable {
+public sealed class FutureAsk extends TimedAsk implements BooleanSupplier, Runnable {
     /** Marks a future that has, or may have, callbacks. */
     private enum Observed implements Listener {
         PLAIN,
@@ -45,17 +45,30 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     /** Whether the calling durable actor is still holding the request back. */
     private volatile boolean held;
 
-    private final @Nullable HostedActor caller;
-
-    /** Creates an ask whose timeout has not started yet. */
-    public FutureAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
+    FutureAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
         super(message, asked, system);
-        caller = !(asked instanceof HostedActor) && Runner.currentTask() instanceof HostedActor actor ? actor : null;
     }
 
-    @Override
-    public @Nullable HostedActor caller() {
-        return caller;
+    /** Creates an ask whose timeout has not started yet. */
+    public static FutureAsk of(Object message, ActorEndpoint asked, AskEnvironment system) {
+        return !(asked instanceof HostedActor) && Runner.currentTask() instanceof HostedActor caller
+                ? new WithCaller(message, asked, system, caller)
+                : new FutureAsk(message, asked, system);
+    }
+
+    /** Only an actor's ask that may leave the node pays for the field. */
+    private static final class WithCaller extends FutureAsk {
+        private final HostedActor caller;
+
+        WithCaller(Object message, ActorEndpoint asked, AskEnvironment system, HostedActor caller) {
+            super(message, asked, system);
+            this.caller = caller;
+        }
+
+        @Override
+        public HostedActor caller() {
+            return caller;
+        }
     }
 
     /** A listener that runs on the thread that sets the outcome. It must be short, and must not run user code. */

@@ -113,7 +113,7 @@ public final class Sending {
             return askAsync(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
         }
         var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
-        var ask = new FutureAsk(observed == null ? message : observed, asked, system);
+        var ask = FutureAsk.of(observed == null ? message : observed, asked, system);
         ask.timeOutAfter(limit, system.scheduler());
         try {
             send(asked, ask);
