@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** What is left over when an actor stops normally is no cause for a log line. */
+/** The pending notices and callbacks of an actor that stops normally are not logged. */
 class QuietStopTest {
     @Test
     void aCanceledNoticeIsNoDeadLetter() {

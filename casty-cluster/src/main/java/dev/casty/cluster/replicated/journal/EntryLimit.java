@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public record EntryLimit(MessageLimits limits, Supplier<List<NodeAddress>> olderNodes, Consumer<String> warnings) {
 
-    /** What an item may need in addition to an entry and its key. */
+    /** The maximum overhead of an item, apart from its key. */
     private static final int HEADER_BYTES = 64;
 
     int maxBytes() {

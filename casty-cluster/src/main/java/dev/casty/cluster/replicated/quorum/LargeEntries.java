@@ -4,7 +4,7 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.journal.Entry;
 import java.util.List;
 
-/** What the replication protocol needs to know about large entries on their way to or from a store's node. */
+/** Reports on large entries on their way to or from a store's node. */
 public interface LargeEntries {
 
     /** Returns whether the node's version accepts these entries, and reports the key if it doesn't. */

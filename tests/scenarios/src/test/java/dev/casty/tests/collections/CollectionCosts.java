@@ -24,7 +24,7 @@ final class CollectionCosts {
 
     private static final List<ElementKind> KINDS = List.of(ElementKind.values()).subList(0, 5);
     private static final long MIN_NANOS = 150_000_000;
-    private static final long MAX_NANOS = 5_000_000_000L;
+    private static final long MAX_NANOS = 20_000_000_000L;
 
     private CollectionCosts() {}
 

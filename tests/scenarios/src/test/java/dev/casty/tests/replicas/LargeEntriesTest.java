@@ -4,6 +4,7 @@ import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.ActorFailedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
@@ -73,14 +74,16 @@ class LargeEntriesTest {
         });
     }
 
-    @Test
-    void theLimitAppliesUntilTheLastOlderNodeIsUpgraded() {
+    @ParameterizedTest
+    @EnumSource(Consistency.class)
+    void theLimitAppliesUntilTheLastOlderNodeIsUpgraded(Consistency consistency) {
         ClusterSimulation.run(1, 3, cluster -> {
             restart(cluster, 1);
-            var archive = archive(cluster, 0, Consistency.QUORUM);
+            var archive = archive(cluster, 0, consistency);
             var before = archive.ask(new Archive.Resize(BYTES / 6));
 
             assertThatThrownBy(() -> archive.ask(new Archive.Resize(BYTES)))
+                    .isInstanceOf(ActorFailedException.class)
                     .hasStackTraceContaining("replicas take at most 4194304")
                     .hasStackTraceContaining(cluster.node(2).nodeId());
             eventuallyAnswered(

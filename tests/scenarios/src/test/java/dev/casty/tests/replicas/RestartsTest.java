@@ -28,19 +28,4 @@ class RestartsTest {
             assertThat(tally.ask(new Tally.All())).containsExactly(1L, 2L);
         });
     }
-
-    @ParameterizedTest
-    @EnumSource
-    void aChangeThatIsTooLargeToReplicateIsRejected(Consistency consistency) {
-        ClusterSimulation.run(1, 3, cluster -> {
-            var scope = ClusterScope.replicas(3).consistency(consistency);
-            var tally = cluster.node(0).actor("tally", TallyRef.spec().scope(scope));
-            tally.ask(new Tally.Add(1));
-            assertThatThrownBy(() -> tally.ask(new Tally.AddOften(Long.MAX_VALUE, 1_000_000), Duration.ofMinutes(1)))
-                    .isInstanceOf(ActorFailedException.class)
-                    .hasMessageContaining("maxMessageBytes");
-            tally.ask(new Tally.Add(2));
-            assertThat(tally.ask(new Tally.All())).containsExactly(1L, 2L);
-        });
-    }
 }

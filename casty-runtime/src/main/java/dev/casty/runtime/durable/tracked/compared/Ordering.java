@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What determines a collection's iteration order, and therefore how its edits identify an element.
+ * The rule behind a collection's iteration order, which determines how its edits identify an element.
  *
  * @param comparator null for natural order, and for a collection that is not sorted
  */
