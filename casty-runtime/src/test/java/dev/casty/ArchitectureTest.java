@@ -67,7 +67,6 @@ class ArchitectureTest {
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
             "dev.casty.runtime.actor.failure.ConstructorArgsCodec",
             "dev.casty.runtime.actor.host",
-            "dev.casty.runtime.durable.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
             "dev.casty.runtime.durable.layout",
             "dev.casty.runtime.storage.commit",
             "dev.casty.runtime.storage.request",

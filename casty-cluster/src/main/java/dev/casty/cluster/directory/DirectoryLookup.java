@@ -21,7 +21,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -353,7 +353,8 @@ public final class DirectoryLookup implements ActorLocator {
                 : request;
         if (effective == null) {
             return new Refused(
-                    () -> MissingActor.failure(ActorPaths.pathOf(name) + ": it has stopped or was never spawned"));
+                    () -> OutcomeCodec.missing(ActorPaths.pathOf(name) + ": it has stopped or was never spawned")
+                            .cause());
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
         var registration =

@@ -8,7 +8,7 @@ import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -50,7 +50,7 @@ public final class AskFailures {
         if (cause == null || !isCausedByActor(failure)) {
             return failure;
         }
-        var portable = causes.toPortable(cause, DeclaredRefusal.isCauseOf(failure));
+        var portable = causes.toPortable(cause, OutcomeCodec.decodeRefusal(failure) != null);
         return portable == cause ? failure : withCause(failure, portable);
     }
 
@@ -81,14 +81,14 @@ public final class AskFailures {
         return failure instanceof ActorStoppedException
                 ? new ActorStoppedException(text, cause, failure.mayHaveBeenProcessed())
                 : new ActorFailedException(
-                        cause instanceof RemoteFailure ? DeclaredRefusal.withoutMark(text) : text, cause);
+                        cause instanceof RemoteFailure ? OutcomeCodec.withoutRefusalMark(text) : text, cause);
     }
 
     /** Unmarks a refusal whose class this node doesn't have, so that the caller gets it as a cause. */
     private static AskFailure withoutClass(AskFailure summary) {
         return () -> {
             var failure = summary.toException();
-            return DeclaredRefusal.isCauseOf(failure)
+            return OutcomeCodec.decodeRefusal(failure) != null
                     ? withCause(failure, Objects.requireNonNull(failure.getCause()))
                     : failure;
         };
@@ -108,7 +108,7 @@ public final class AskFailures {
     /** Reads a failure, representing its cause as a {@link RemoteFailure} unless that is a declared refusal. */
     public AskFailure readAsRemoteFailure(ByteBuf in) {
         var summary = FailureCodec.read(in);
-        if (DeclaredRefusal.isCauseOf(summary.toException())) {
+        if (OutcomeCodec.decodeRefusal(summary.toException()) != null) {
             return readCause(summary, in);
         }
         if (!in.isReadable() || !(summary.toException().getCause() instanceof RemoteFailure plain)) {

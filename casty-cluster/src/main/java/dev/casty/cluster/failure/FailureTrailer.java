@@ -3,14 +3,13 @@ package dev.casty.cluster.failure;
 import dev.casty.ActorFailedException;
 import dev.casty.AskException;
 import dev.casty.runtime.actor.host.AskFailure;
-import dev.casty.runtime.actor.host.AsyncFailure;
-import dev.casty.runtime.actor.host.PermanentFailure;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Function;
 
 /**
- * The trailer of a delivery's failure, which marks it as {@linkplain AsyncFailure late} or {@linkplain PermanentFailure
- * permanent}. Older versions ignore the trailer and don't write one, so their failures are classified by message.
+ * The trailer of a delivery's failure, which carries its {@linkplain ClassifiedFailure classification}.
+ * Older versions ignore the trailer and don't write one, so their failures are classified by message.
  */
 public final class FailureTrailer {
     /** The markers are long enough that a failure without a trailer never ends with one. */
@@ -22,8 +21,7 @@ public final class FailureTrailer {
     private FailureTrailer() {}
 
     public static void write(ByteBuf out, AskFailure failure) {
-        out.writeLong(
-                failure instanceof PermanentFailure ? PERMANENT : failure instanceof AsyncFailure ? LATE : IMMEDIATE);
+        out.writeLong(failure instanceof ClassifiedFailure known ? known.isPermanent() ? PERMANENT : LATE : IMMEDIATE);
     }
 
     /** Reads a failure with the given function, and applies its trailer. */
@@ -32,11 +30,9 @@ public final class FailureTrailer {
         long trailer = size < 0 ? 0 : payload.getLong(payload.readerIndex() + size);
         boolean isKnown = trailer == IMMEDIATE || trailer == LATE || trailer == PERMANENT;
         var failure = reader.apply(isKnown ? payload.readSlice(size) : payload);
-        if (trailer == PERMANENT) {
-            return new PermanentFailure(failure);
-        }
+
         boolean isLate = isKnown ? trailer == LATE : describesLateFailure(failure.toException());
-        return isLate ? new AsyncFailure(failure) : failure;
+        return isLate || trailer == PERMANENT ? new ClassifiedFailure(failure, trailer == PERMANENT) : failure;
     }
 
     /** Examines only the text before the first colon, because the rest is the application's own message. */

@@ -1,6 +1,6 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.ActorStoppedException;
+import dev.casty.AskException;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.QuorumUnavailableException;
@@ -14,7 +14,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.durable.inspection.ReservedFields;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -221,8 +221,9 @@ public final class ShardActivator {
     }
 
     /** Returns the failure for a message to an actor that has no state. */
-    static ActorStoppedException noSuchActor(String key) {
-        return MissingActor.failure(key + " now: its state was deleted, or it was never spawned");
+    static AskException noSuchActor(String key) {
+        return OutcomeCodec.missing(key + " now: its state was deleted, or it was never spawned")
+                .cause();
     }
 
     /** Writes a snapshot with the actor's spec, which refs on other nodes lack, and then starts the actor from it. */

@@ -20,6 +20,7 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -280,7 +281,7 @@ public final class InboundMessages {
 
     private UnknownTypeException unknownMessage(ActorEndpoint to, MessageTable table) {
         return new UnknownTypeException(to.path() + " on " + self
-                + " does not know the message that was sent: that node runs another version of the"
+                + " " + OutcomeCodec.UNKNOWN_MESSAGE + " that was sent: that node runs another version of the"
                 + " application, which accepts " + table);
     }
 

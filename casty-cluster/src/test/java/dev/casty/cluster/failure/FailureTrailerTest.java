@@ -7,8 +7,7 @@ import dev.casty.AskException;
 import dev.casty.MailboxFullException;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.runtime.actor.host.AskFailure;
-import dev.casty.runtime.actor.host.AsyncFailure;
-import dev.casty.runtime.actor.host.PermanentFailure;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -34,15 +33,19 @@ class FailureTrailerTest {
     @ValueSource(booleans = {true, false})
     void theTrailerRecordsWhetherAFailureWasLate(boolean isLate) {
         var payload = written(new ActorFailedException("/till failed to answer Charge: no answer", new IOException()));
-        FailureTrailer.write(payload, isLate ? new AsyncFailure(ANY) : ANY);
-        assertThat(read(payload) instanceof AsyncFailure).isEqualTo(isLate);
+        FailureTrailer.write(payload, isLate ? new ClassifiedFailure(ANY, false) : ANY);
+        assertThat(read(payload) instanceof ClassifiedFailure known && !known.isPermanent())
+                .isEqualTo(isLate);
     }
 
     @Test
     void aPermanentFailureArrivesAsOne() {
         var payload = written(ANY.toException());
-        FailureTrailer.write(payload, new PermanentFailure(ANY));
-        assertThat(read(payload)).isInstanceOf(PermanentFailure.class);
+        FailureTrailer.write(payload, new ClassifiedFailure(ANY, true));
+        assertThat(read(payload))
+                .isInstanceOfSatisfying(
+                        ClassifiedFailure.class,
+                        each -> assertThat(each.isPermanent()).isTrue());
     }
 
     @ParameterizedTest
@@ -53,13 +56,14 @@ class FailureTrailerTest {
     })
     void withoutATrailerTheMessageDeterminesLateness(String text, boolean isLate) {
         var failure = read(written(new ActorFailedException(text, new IOException())));
-        assertThat(failure instanceof AsyncFailure).isEqualTo(isLate);
+        assertThat(failure instanceof ClassifiedFailure known && !known.isPermanent())
+                .isEqualTo(isLate);
         assertThat(failure.toException()).hasMessage(text);
     }
 
     @Test
     void aMessageThatWasNotHandledAtAllIsNotLate() {
         var failure = read(written(new MailboxFullException("/till failed to answer Charge")));
-        assertThat(failure).isNotInstanceOf(AsyncFailure.class);
+        assertThat(failure).isNotInstanceOf(ClassifiedFailure.class);
     }
 }

@@ -8,7 +8,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.RefusalReply;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
@@ -601,8 +601,8 @@ public final class Cell extends ScheduledCell
 
     @Override
     void onOwnEffect(DeferredEffect effect) {
-        if (effect instanceof RefusalReply refusal && refusal.ask() == currentAsk()) {
-            Replier.refusedThroughHandle(this, refusal.cause());
+        if (effect instanceof HeldReply(var ask, var outcome, var refusal) && refusal != null && ask == currentAsk()) {
+            Replier.refusedThroughHandle(this, refusal);
         }
     }
 

@@ -5,13 +5,10 @@ import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.DeferredReply;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
-import dev.casty.runtime.actor.ask.RefusalReply;
-import dev.casty.runtime.actor.ask.SuccessReply;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.AskFailure;
@@ -80,7 +77,7 @@ final class Replier {
         if (cell.persistence() == null) {
             ask.fail(failure);
         } else {
-            cell.whenDurable(new FailureReply(ask, failure));
+            cell.whenDurable(HeldReply.failure(ask, failure));
         }
     }
 
@@ -255,7 +252,7 @@ final class Replier {
             if (later != null) {
                 stageFailed(cell, ask, message, unwrap(later));
             } else if (ask != null) {
-                cell.whenDurable(new SuccessReply(ask, reply));
+                cell.whenDurable(HeldReply.of(ask, reply));
             }
         });
     }
@@ -298,7 +295,7 @@ final class Replier {
             var text = cell.path() + " failed to answer " + name + ": " + Descriptions.describe(failure);
             var marked = mark(cell, failure);
             ask.reportRefusal(marked);
-            cell.whenDurable(new RefusalReply(ask, text, marked));
+            cell.whenDurable(HeldReply.refusal(ask, text, marked));
         }
     }
 
@@ -317,7 +314,7 @@ final class Replier {
             owed.add(ask);
         }
         if (cell.isHolding()) {
-            cell.hold(new DeferredReply(ask));
+            cell.hold(HeldReply.later(ask));
         }
     }
 

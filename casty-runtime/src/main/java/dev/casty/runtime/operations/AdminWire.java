@@ -3,6 +3,7 @@ package dev.casty.runtime.operations;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.cell.CellRepairs;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
@@ -37,7 +38,15 @@ final class AdminWire {
         SCRUB
     }
 
+    /** The problem of an actor for which no node has answered. */
+    static final String CANT_START = "it can't start, or is neither keyed nor in memory";
+
     private AdminWire() {}
+
+    /** Whether the problem that a node has sent for a rewrite only says that the actor has no instance. */
+    static boolean meansNotRunning(String problem) {
+        return problem.endsWith(CANT_START) || problem.endsWith(CellRepairs.NOT_RUNNING);
+    }
 
     static byte[] encode(Consumer<Packer> writer) {
         var out = new Packer(Unpooled.buffer());

@@ -2,7 +2,6 @@ package dev.casty.runtime.operations;
 
 import dev.casty.codec.Packer;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -19,7 +18,6 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
     static final String OUTBOX_RELAY = "casty_outbox";
 
     private static final String RELAY_CLASS = "casty.OutboxRelay";
-    private static final String CANT_START = "it can't start, or is neither keyed nor in memory";
 
     /** Generous, because the relay may have to recover a large backlog first, and a timeout fails a handler. */
     static final long RELAY_MILLIS = 15_000;
@@ -47,7 +45,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
     CompletableFuture<?> store(String name) {
         return rewrite(List.of(name), 1).thenAccept(problems -> {
             for (var each : problems) {
-                if (!each.endsWith(CANT_START) && !each.endsWith(CellRepairs.NOT_RUNNING)) {
+                if (!AdminWire.meansNotRunning(each)) {
                     throw new JournalUnavailableException(each + "; it is safe to retry", null);
                 }
             }
@@ -83,7 +81,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
         var results = answers.bodies().values().stream()
                 .flatMap(in -> AdminWire.readStrings(in).stream())
                 .toList();
-        var absence = answers.gaps().isEmpty() ? CANT_START : String.join("; ", answers.gaps());
+        var absence = answers.gaps().isEmpty() ? AdminWire.CANT_START : String.join("; ", answers.gaps());
         return results.contains("")
                 ? Optional.empty()
                 : Optional.of(path + ": " + (results.isEmpty() ? absence : results.getFirst()));

@@ -7,6 +7,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.inspect.SagaOverview;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Resolve;
@@ -141,14 +142,11 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                 path,
                 position,
                 Codecs.INSTANT.read(ofStatus(progress, "since")),
-                waitsFor(ofStatus(progress, "reason").unpackString())));
+                waitsFor(OutcomeCodec.operatorReasonIn(
+                        ofStatus(progress, "reason").unpackString()))));
     }
 
-    private static String waitsFor(String reason) {
-        if (!reason.startsWith(SagaStatus.NEEDS_OPERATOR)) {
-            return "";
-        }
-        var why = reason.substring(SagaStatus.NEEDS_OPERATOR.length());
+    private static String waitsFor(String why) {
         return why.codePointCount(0, why.length()) <= MAX_REASON_LENGTH
                 ? why
                 : why.substring(0, why.offsetByCodePoints(0, MAX_REASON_LENGTH)) + "...";

@@ -10,14 +10,14 @@ import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
-import dev.casty.runtime.actor.host.AsyncFailure;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.PendingAsk;
-import dev.casty.runtime.actor.host.PermanentFailure;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.RemoteCaller;
 import dev.casty.runtime.actor.host.SystemConfig;
@@ -166,19 +166,20 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
                 number,
                 environment.eventBus(),
                 // Switch threads, because this may be a journal's thread.
-                (delivered, reply, failure) -> sender.execute(() -> {
-                    if (failure instanceof AskException why) {
-                        sender.sendDeliveryFailure(classify(delivered, () -> why));
-                    } else {
+                (delivered, outcome) -> sender.execute(() -> {
+                    if (outcome instanceof AttemptOutcome.Handled(var reply)) {
                         sender.sendReply(delivered, reply);
+                    } else if (outcome.cause() instanceof AskException why) {
+                        sender.sendDeliveryFailure(classify(delivered, outcome, () -> why));
                     }
                 }));
     }
 
-    private static AskFailure classify(DeliveredMessage delivered, AskFailure why) {
-        return delivered.isPermanent()
-                ? new PermanentFailure(why)
-                : delivered.hasFailedAsync() ? new AsyncFailure(why) : why;
+    private static AskFailure classify(DeliveredMessage delivered, AttemptOutcome outcome, AskFailure why) {
+        boolean isPermanent = outcome instanceof AttemptOutcome.Failed failed && failed.isPermanent();
+        return isPermanent || delivered.failureReason() instanceof ClassifiedFailure
+                ? new ClassifiedFailure(why, isPermanent)
+                : why;
     }
 
     @Override

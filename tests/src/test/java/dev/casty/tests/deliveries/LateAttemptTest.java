@@ -6,8 +6,8 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.GivenUpDelivery;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plays the sender of a delivery, because a network too rarely holds an attempt back for so long. */
 class LateAttemptTest {
-    private final List<Throwable> failures = new ArrayList<>();
+    private final List<AttemptOutcome> outcomes = new ArrayList<>();
 
     private static CourierRef courier(Simulation simulation) {
         return simulation.system().actor("courier", CourierRef.spec());
@@ -29,7 +29,7 @@ class LateAttemptTest {
                         (ActorEndpoint) courier.target(),
                         new DeliveryPosition(7, 1, 0, -1, null, isGivenUp, null),
                         new EventBus("sender", () -> 0, task -> {}),
-                        (message, reply, failure) -> failures.add(failure))
+                        (message, outcome) -> outcomes.add(outcome))
                 .transmit();
         simulation.advance(Duration.ofSeconds(1));
     }
@@ -47,6 +47,6 @@ class LateAttemptTest {
 
             assertThat(courier(simulation).ask(new Courier.Look()).answers()).isEqualTo(1);
         });
-        assertThat(failures).hasSize(2).allMatch(GivenUpDelivery::isReportedBy);
+        assertThat(outcomes).hasSize(2).allMatch(each -> each.isRejected(AttemptOutcome.Reason.GIVEN_UP));
     }
 }

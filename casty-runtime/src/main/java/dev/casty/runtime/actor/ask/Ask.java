@@ -12,10 +12,8 @@ import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
-import dev.casty.runtime.actor.host.AsyncFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.PendingAsk;
-import dev.casty.runtime.actor.host.PermanentFailure;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -73,7 +71,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** Written only by the asked actor. One byte, because a second would make every ask 8 bytes larger. */
     private volatile byte flags;
     /**
-     * The handler's reply while it waits for the journal. Storing it in a {@link SuccessReply}, like other replies, would
+     * The handler's reply while it waits for the journal. Storing it in a {@link HeldReply}, like other replies, would
      * cost the journal's thread one more cache miss per ask. If the reply is deferred instead, this is the type of the
      * asked actor, whose refusals apply to it.
      */
@@ -162,7 +160,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     public final DeferredEffect replyEffect(@Nullable Object reply) {
         if (answer != null) {
             // The handler stashed the message after replying, and is now replying again.
-            return new SuccessReply(this, reply);
+            return HeldReply.of(this, reply);
         }
         answer = reply == null ? NULL : reply;
         return this;
@@ -170,7 +168,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     /** Whether an effect gives this ask its outcome, or announces that one will follow. */
     public final boolean isAnsweredBy(DeferredEffect effect) {
-        return effect == this || effect instanceof ReplyEffect reply && reply.ask() == this;
+        return effect == this || effect instanceof HeldReply reply && reply.ask() == this;
     }
 
     @Override
@@ -241,12 +239,12 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     @Override
     public final void send(Object reply) {
-        asked.whenDurable(new SuccessReply(this, reply));
+        asked.whenDurable(HeldReply.of(this, reply));
     }
 
     @Override
     public final void acknowledge() {
-        asked.whenDurable(new SuccessReply(this, null));
+        asked.whenDurable(HeldReply.of(this, null));
     }
 
     @Override
@@ -255,7 +253,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         var marked = failure.toException() instanceof ActorFailedException failed && failed.getCause() != null
                 ? markIfDeclared(failed.getCause())
                 : null;
-        asked.whenDurable(new FailureReply(this, marked instanceof DeclaredRefusal refusal ? refusal : failure));
+        asked.whenDurable(HeldReply.failure(this, marked instanceof DeclaredRefusal refusal ? refusal : failure));
     }
 
     /** Fails the ask, because a change that preceded it, in the caller or in the asked actor, was rolled back. */
@@ -276,7 +274,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     public final void fail(Throwable cause) {
         var marked = markIfDeclared(Objects.requireNonNull(cause, "cause"));
         reportRefusal(marked);
-        asked.whenDurable(RefusalReply.of(this, asked.path(), marked));
+        asked.whenDurable(HeldReply.refusal(this, marked));
     }
 
     /** Reports that the actor is about to answer this attempt with a failure. */
@@ -292,8 +290,13 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     }
 
     /** Returns the failure, or null if there is a reply. The ask must be done. */
-    final @Nullable Throwable failure() {
+    final @Nullable AskException failure() {
         return outcome instanceof AskFailure failure ? exceptionOf(failure) : null;
+    }
+
+    /** Returns the reason of the failure, or null if there is none. */
+    public final @Nullable AskFailure failureReason() {
+        return outcome instanceof AskFailure failure ? failure : null;
     }
 
     /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
@@ -319,16 +322,6 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
                                 asked.path() + " stashed " + Descriptions.name(message()) + ", which was then rejected",
                                 exception);
         };
-    }
-
-    /** Whether the ask failed after its handler had returned. */
-    public final boolean hasFailedAsync() {
-        return outcome instanceof AsyncFailure;
-    }
-
-    /** Whether another node has reported its failure as not worth retrying. */
-    final boolean hasFailedPermanently() {
-        return outcome instanceof PermanentFailure;
     }
 
     /** Whether the caller stopped waiting before there was a result. */

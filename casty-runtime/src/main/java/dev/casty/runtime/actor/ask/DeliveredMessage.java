@@ -1,12 +1,16 @@
 package dev.casty.runtime.actor.ask;
 
+import dev.casty.AskException;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
 import java.util.concurrent.CompletionStage;
@@ -17,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  * and, if the receiver is durable, committed its change.
  */
 public final class DeliveredMessage extends Ask {
-    /** Ends the text of a rejection, which older senders retry like any other. */
-    private static final String WAITING = " and will be repeated";
-
-    /** Precedes the ticket at the end of a rejection's text. */
-    private static final String PARKED = " The delivery is parked with the ticket ";
 
     private final DeliveryPosition delivery;
     private final EventBus events;
@@ -38,13 +37,8 @@ public final class DeliveredMessage extends Ask {
     /** Receives the outcome. */
     @FunctionalInterface
     public interface Sender {
-        /**
-         * Called once, on any thread; must be short.
-         *
-         * @param reply what the handler has returned, if anything
-         * @param failure null if the message was handled
-         */
-        void onOutcome(DeliveredMessage message, @Nullable Object reply, @Nullable Throwable failure);
+        /** Called once, on any thread; must be short. */
+        void onOutcome(DeliveredMessage message, AttemptOutcome outcome);
     }
 
     public DeliveredMessage(
@@ -99,7 +93,11 @@ public final class DeliveredMessage extends Ask {
         try {
             asked().deliver(this);
         } catch (RuntimeException e) { // the mailbox is full, or the message can't be sent to the receiver's node
-            sender.onOutcome(this, null, e);
+            sender.onOutcome(
+                    this,
+                    e instanceof AskException why
+                            ? OutcomeCodec.decode(why, false)
+                            : new AttemptOutcome.Failed(e, false));
         }
     }
 
@@ -108,14 +106,12 @@ public final class DeliveredMessage extends Ask {
         abandon();
     }
 
-    /** Whether the attempt has failed in a way that is not worth retrying. Only when it is done. */
-    public boolean isPermanent() {
-        var failure = failure();
+    /** Whether a failure of this attempt is not worth retrying. */
+    private boolean isPermanent(AskException failure) {
         var type = handledBy;
-        return failure != null
-                && (isRefused
-                        || hasFailedPermanently()
-                        || type != null && RetryPolicy.aborts(message(), type, failure));
+        return isRefused
+                || failureReason() instanceof ClassifiedFailure classified && classified.isPermanent()
+                || type != null && RetryPolicy.aborts(message(), type, failure);
     }
 
     // ---- the receiver's side
@@ -159,26 +155,9 @@ public final class DeliveredMessage extends Ask {
         reject("has restarted or stopped before it replied");
     }
 
-    public void rejectAsWaiting(String limit) {
-        reject("has no permit of the limit " + limit + " yet. The delivery keeps its place" + WAITING);
-    }
-
-    /** Only for an attempt with a {@linkplain DeliveryPosition#parking parking offer}. */
-    public void rejectAsParked(String limit, QueueTicket ticket) {
-        reject("has no room in the queue of the limit " + limit + "." + PARKED + ticket.text());
-    }
-
-    /** Returns the ticket if a failure only means that the delivery has been parked, and otherwise null. */
-    public static @Nullable QueueTicket ticketIn(Throwable failure) {
-        var text = failure instanceof MailboxFullException ? String.valueOf(failure.getMessage()) : "";
-        int at = text.lastIndexOf(PARKED);
-        return at < 0 ? null : QueueTicket.parse(text.substring(at + PARKED.length()));
-    }
-
-    /** Whether a failure only means that the delivery is waiting for a permit. */
-    public static boolean isWaiting(@Nullable Throwable failure) {
-        return failure instanceof MailboxFullException
-                && String.valueOf(failure.getMessage()).endsWith(WAITING);
+    /** Rejects an attempt that has no permit yet. Only one with a {@linkplain DeliveryPosition#parking parking offer} may get a ticket. */
+    public void rejectAsWaiting(String limit, @Nullable QueueTicket ticket) {
+        fail(OutcomeCodec.waiting(asked().path(), limit, ticket));
     }
 
     /** Whether this attempt carries its message for a handler, rather than for the protocol's bookkeeping. */
@@ -235,8 +214,17 @@ public final class DeliveredMessage extends Ask {
 
     @Override
     protected void onOutcome(@Nullable Listener listener) {
-        var failure = failure();
-        sender.onOutcome(this, failure == null ? result() : null, failure);
+        sender.onOutcome(this, outcome());
         notifyEnd();
+    }
+
+    private AttemptOutcome outcome() {
+        if (failureReason() instanceof AttemptOutcome.Rejected rejected) {
+            return rejected;
+        }
+        var failure = failure();
+        return failure == null
+                ? new AttemptOutcome.Handled(result())
+                : OutcomeCodec.decode(failure, isPermanent(failure));
     }
 }

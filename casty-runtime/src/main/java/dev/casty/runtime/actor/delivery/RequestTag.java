@@ -30,9 +30,6 @@ public record RequestTag(Kind kind, String name, long number) {
 
     public static final RequestTag WITHDRAWAL = new RequestTag(Kind.WITHDRAWAL, "", 0);
 
-    /** Ends the text with which a receiver answers a withdrawal that came in time. It is stored, and sent between nodes. */
-    public static final String WITHDRAWN = "the call was withdrawn";
-
     /** The inquiry that the receiver holds for a while if the reply is pending. One with a name is answered at once. */
     public static final RequestTag INQUIRY = new RequestTag(Kind.INQUIRY, "", 0);
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the class of the call, as the receiver declares it
  * @param id the call's delivery id
  * @param refusal the exception with which the receiver has refused the call, if that is known
+ * @param isWithdrawn whether the result is a refusal because the receiver has confirmed a withdrawal
  */
 public record CallResult(
         Class<?> receiver,
@@ -18,7 +19,8 @@ public record CallResult(
         Object call,
         Result<?> result,
         String id,
-        @Nullable Throwable refusal) {
+        @Nullable Throwable refusal,
+        boolean isWithdrawn) {
     /** Leaves out the values, which may be sensitive. */
     @Override
     public String toString() {

@@ -23,7 +23,7 @@ public interface RemoteCaller {
     /**
      * Reports that a delivery was not handled. Same threading rule as {@link #sendReply}.
      *
-     * @param failure an {@link AsyncFailure} or a {@link PermanentFailure} if the sender needs that distinction
+     * @param failure a {@link ClassifiedFailure} if the sender needs its classification
      */
     void sendDeliveryFailure(AskFailure failure);
 }

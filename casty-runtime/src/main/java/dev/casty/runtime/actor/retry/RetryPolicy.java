@@ -3,7 +3,7 @@ package dev.casty.runtime.actor.retry;
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
@@ -77,7 +77,7 @@ public record RetryPolicy(
 
     /** Whether the running code excludes a retry after this failure, as a refusal or with {@code @Retry}. */
     public static boolean aborts(Object message, ActorType<?, ?> type, Throwable failure) {
-        return DeclaredRefusal.isCauseOf(failure)
+        return OutcomeCodec.decodeRefusal(failure) != null
                 || type.isRefusal(failure) && !(message instanceof CallResult)
                 || EXTERNAL.forHandlerOf(message, type).aborts(failure);
     }

@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.effects;
 
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.RefusalReply;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -64,8 +64,8 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
                 : StoredReply.done(reply, codecs, number, encoder);
     }
 
-    /** Returns the effect that sends this answer to an attempt, on behalf of the actor with the given path. */
-    DeferredEffect sendTo(Ask ask, String path) {
+    /** Returns the effect that sends this answer to an attempt. */
+    DeferredEffect sendTo(Ask ask) {
         if (failure == null) {
             return ask.replyEffect(reply);
         }
@@ -73,6 +73,6 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
         if (ask instanceof DeliveredMessage) {
             return ask.replyEffect(RequestStatus.refused(failure));
         }
-        return RefusalReply.of(ask, path, failure);
+        return HeldReply.refusal(ask, failure);
     }
 }

@@ -4,10 +4,8 @@ import dev.casty.ActorFailedException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.FailureReply;
-import dev.casty.runtime.actor.ask.RefusalReply;
-import dev.casty.runtime.actor.host.GivenUpDelivery;
-import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
@@ -57,9 +55,9 @@ final class DurableReceiver {
                     .host
                     .persistence()
                     .effects()
-                    .whenDurable(new FailureReply(
+                    .whenDurable(HeldReply.failure(
                             delivered,
-                            () -> MissingActor.failure(activation.path + ", and deliverToExisting doesn't create it")));
+                            OutcomeCodec.missing(activation.path + ", and deliverToExisting doesn't create it")));
         } else {
             return new Incoming(delivered);
         }
@@ -85,9 +83,9 @@ final class DurableReceiver {
         scheduleExpiry();
     }
 
-    private static FailureReply givenUp(DeliveredMessage delivered) {
-        return new FailureReply(
-                delivered, () -> GivenUpDelivery.failure(delivered.delivery().id()));
+    private static HeldReply givenUp(DeliveredMessage delivered) {
+        return HeldReply.failure(
+                delivered, OutcomeCodec.givenUp(delivered.delivery().id()));
     }
 
     void removeExpiredMarks() {
@@ -153,7 +151,7 @@ final class DurableReceiver {
         public void refused(Throwable refusal) {
             delivered.markRefused();
             delivered.notifyListenersOfRefusal(refusal);
-            activation.host.persistence().effects().whenDurable(RefusalReply.of(delivered, activation.path, refusal));
+            activation.host.persistence().effects().whenDurable(HeldReply.refusal(delivered, refusal));
         }
 
         @Override

@@ -3,8 +3,9 @@ package dev.casty.runtime.durable.effects;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.host.MissingActor;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
@@ -116,11 +117,6 @@ final class ReplyAnnouncer {
         }
     }
 
-    /** The text is that of the released versions, which reject a signal as an unknown message. */
-    private static boolean isFromOlderNode(@Nullable Throwable failure) {
-        return failure != null && String.valueOf(failure.getMessage()).contains("does not know the message");
-    }
-
     private final class Announcement {
         final Request call;
         final ActivationTimer retry = new ActivationTimer(activation, this::repeat);
@@ -162,12 +158,16 @@ final class ReplyAnnouncer {
             }
         }
 
-        private void answered(@Nullable Object hasOutcome, @Nullable Throwable failure) {
+        private void answered(AttemptOutcome outcome) {
+            var failure = outcome.cause();
+            boolean hasOutcome = outcome instanceof AttemptOutcome.Handled(var reply) && Boolean.TRUE.equals(reply);
             if (byKey.get(call.key()) != this) {
                 return;
-            } else if (Boolean.TRUE.equals(hasOutcome) || failure != null && MissingActor.isReportedBy(failure)) {
+            } else if (hasOutcome || outcome.isRejected(Reason.MISSING)) {
                 release(call.key()); // a caller with an open call has at least a tombstone
-            } else if (isFromOlderNode(failure) && call.expiresMillis() != WakeTime.NEVER && isNeeded()) {
+            } else if (outcome.isRejected(Reason.UNKNOWN_MESSAGE)
+                    && call.expiresMillis() != WakeTime.NEVER
+                    && isNeeded()) {
                 // The caller is on an older node, where the lookup has activated it, and where it polls.
                 table.setCaller(call, RequestTag.POLLING_CALLER);
                 end(call.key());

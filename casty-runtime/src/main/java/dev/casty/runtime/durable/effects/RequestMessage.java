@@ -6,7 +6,7 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
@@ -279,7 +279,7 @@ public final class RequestMessage extends EffectMessage {
         var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
                 + Descriptions.describe(cause);
         // Whether a handler fails depends on the state, so the failure waits for earlier changes like a reply.
-        receiver.whenDurable(new FailureReply(
+        receiver.whenDurable(HeldReply.failure(
                 ask,
                 () -> cause instanceof UnhandledMessageException unhandled
                         ? unhandled

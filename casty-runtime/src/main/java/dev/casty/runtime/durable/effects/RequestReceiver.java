@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -18,7 +19,6 @@ import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
-import dev.casty.runtime.durable.effects.outbox.ReplyReleases;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
@@ -177,7 +177,7 @@ final class RequestReceiver {
                 .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
             return true;
         } else {
-            rejectAsFull(call, ReplyReleases.TOO_MANY);
+            call.fail(OutcomeCodec.unreleasedReplies(activation.path, call.message()));
         }
         return false;
     }
@@ -203,7 +203,7 @@ final class RequestReceiver {
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());
             // Stored like a reply, because a repetition could not tell a withdrawn call from a forgotten one.
-            var status = noReply(call.message(), RequestTag.WITHDRAWN);
+            var status = noReply(call.message(), OutcomeCodec.WITHDRAWN);
             expiry.put(new Request(
                     request.key,
                     RequestTable.IMMEDIATE,
@@ -227,7 +227,7 @@ final class RequestReceiver {
             awaitAgain(request, known);
         } else {
             try {
-                whenDurable(Answer.of(known, activation).sendTo(request.ask, activation.path));
+                whenDurable(Answer.of(known, activation).sendTo(request.ask));
             } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
                 fail(request.ask, "can't read its stored reply to", e);
             }
@@ -296,7 +296,7 @@ final class RequestReceiver {
         if (answer == null) {
             awaitReply(request, entry, activation::hold);
         } else {
-            activation.hold(answer.sendTo(request.ask, activation.path));
+            activation.hold(answer.sendTo(request.ask));
         }
         expiry.schedule();
     }
@@ -394,7 +394,7 @@ final class RequestReceiver {
         var answered = pending.answered(answer.encode(pending.isCall(), pending.message(), activation), expiryMillis);
         store(answered);
         for (var each : waiting.take(pending.stamp())) {
-            activation.hold(new LaterReply(each, answer.sendTo(each, activation.path)));
+            activation.hold(new LaterReply(each, answer.sendTo(each)));
         }
         if (answered.isUnannounced()) {
             announcer.announceAfterCommit(answered.key());

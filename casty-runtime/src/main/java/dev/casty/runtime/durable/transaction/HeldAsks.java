@@ -5,7 +5,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
@@ -112,7 +112,7 @@ final class HeldAsks {
         }
         actor.persistence().effects().releaseAnswerTo(ask);
         if (runs && answer.failure != null) {
-            refusal = request == null ? declaredRefusalIn(answer.failure) : request.refusal();
+            refusal = request == null ? OutcomeCodec.decodeRefusal(answer.failure) : request.refusal();
         }
         return resultOf(ask, answer);
     }
@@ -188,7 +188,7 @@ final class HeldAsks {
     private StepResult resultOf(RequestAttempt ask, Answer answer) {
         var failure = answer.failure;
         if (failure != null) {
-            var refused = refusal == null ? declaredRefusalIn(failure) : refusal;
+            var refused = refusal == null ? OutcomeCodec.decodeRefusal(failure) : refusal;
             var cause = Objects.requireNonNullElse(failure.getCause(), failure);
             boolean isRepeatedRefusal = earlier == EarlierRun.REFUSED && !(cause instanceof JournalException);
             var kind = refused != null || isRepeatedRefusal
@@ -205,12 +205,6 @@ final class HeldAsks {
             };
         }
         return new StepResult.Replied(answer.reply);
-    }
-
-    private static @Nullable Throwable declaredRefusalIn(Throwable failure) {
-        return DeclaredRefusal.isCauseOf(failure) && failure.getCause() instanceof RuntimeException declared
-                ? new DeclaredRefusal(declared)
-                : null;
     }
 
     private String describe(RequestAttempt ask, String reason) {

@@ -10,6 +10,7 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +38,9 @@ class TransientReceiverTest {
                 new Gateway(),
                 new DeliveryPosition(sequence, number, previous, -1),
                 events,
-                (message, reply, failure) ->
-                        outcomes.add(failure == null ? "confirmed" : String.valueOf(failure.getMessage())));
+                (message, outcome) -> outcomes.add(Optional.ofNullable(outcome.cause())
+                        .map(Throwable::getMessage)
+                        .orElse("confirmed")));
     }
 
     @Test

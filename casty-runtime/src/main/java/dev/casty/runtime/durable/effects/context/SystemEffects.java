@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.context;
 import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.StateLocks;
@@ -57,7 +58,7 @@ public final class SystemEffects {
     private final EventWatches eventWatches;
     private final FailureRegistry registry;
     private final WaitingSagas waitingSagas;
-    private final HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight;
+    private final HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight;
     private final long processId;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
@@ -122,7 +123,7 @@ public final class SystemEffects {
     /**
      * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
      */
-    public HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight() {
+    public HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight() {
         return attemptsInFlight;
     }
 

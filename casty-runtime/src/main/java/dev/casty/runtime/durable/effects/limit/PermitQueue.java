@@ -124,7 +124,7 @@ final class PermitQueue {
                         throughput.intervalMillis(settings.get()),
                         platform.clock().wallMillis());
         if (ticket != null) {
-            platform.callbacks().execute(() -> delivered.rejectAsParked(name, ticket));
+            platform.callbacks().execute(() -> delivered.rejectAsWaiting(name, ticket));
             return;
         }
         line.add(waiter, now);
@@ -144,7 +144,7 @@ final class PermitQueue {
     /** Gives up the place or the unused permit of a delivery, because this attempt shows that it needs none. */
     void withdraw(DeliveredMessage delivered) {
         // On the receiver's thread, because such an attempt may be next in the mailbox.
-        leave(delivered).forEach(each -> each.rejectAsWaiting(name));
+        leave(delivered).forEach(each -> each.rejectAsWaiting(name, null));
     }
 
     /** Returns the delivery's earlier attempts that have a permit and are on their way to the handler. */
@@ -168,7 +168,7 @@ final class PermitQueue {
     }
 
     private void giveBack(DeliveredMessage delivered) {
-        platform.callbacks().execute(() -> delivered.rejectAsWaiting(name));
+        platform.callbacks().execute(() -> delivered.rejectAsWaiting(name, null));
     }
 
     // ---- reports to the limiter

@@ -5,13 +5,14 @@ import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
 import io.netty.buffer.Unpooled;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorType<?, ?> type) {
-    /** Receives the reply or the failure in the actor's turn. */
-    public interface Callback extends BiConsumer<@Nullable Object, @Nullable Throwable> {}
 
     /**
      * Decodes a stored address.
@@ -34,12 +33,12 @@ public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorTy
         return new CallPeer(activation, (ActorEndpoint) ref.target(), ref.actorType());
     }
 
-    public void signal(CallSignal signal, Callback callback) {
+    public void signal(CallSignal signal, Consumer<AttemptOutcome> callback) {
         send(signal, DeliveryPosition.closing(0, activation.generation()), null, callback);
     }
 
-    /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. */
-    void send(Object content, DeliveryPosition position, @Nullable RequestTag tag, Callback callback) {
+    /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. The callback runs in the actor's turn. */
+    void send(Object content, DeliveryPosition position, @Nullable RequestTag tag, Consumer<AttemptOutcome> callback) {
         activation
                 .host
                 .receivers()
@@ -52,8 +51,7 @@ public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorTy
                                         found,
                                         position,
                                         activation.system.events(),
-                                        (any, reply, failure) ->
-                                                activation.runInTurn(() -> callback.accept(reply, failure)))
+                                        (any, outcome) -> activation.runInTurn(() -> callback.accept(outcome)))
                                 .withTag(tag)
                                 .transmit()));
     }

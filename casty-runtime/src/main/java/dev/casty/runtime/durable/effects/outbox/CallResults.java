@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.Result;
-import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -79,6 +79,9 @@ final class CallResults {
         var sent = call.stored().message().decode(type, activation.host.surroundings());
         var outcome = call.stored().reply();
         int number = type.messages().indexOf(sent.getClass());
+        boolean isWithdrawn = outcome.state() == StoredReply.State.NO_REPLY
+                && call.needsCertainty()
+                && OutcomeCodec.isWithdrawn(outcome.reason());
         Result<?> result = switch (outcome.state()) {
             case DONE ->
                 new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.host.surroundings()));
@@ -87,15 +90,19 @@ final class CallResults {
                         ? new Result.Unknown<>()
                         : new Result.Refused<>(outcome.reason());
             case PENDING, NO_REPLY ->
-                call.needsCertainty() && outcome.reason().endsWith(RequestTag.WITHDRAWN)
-                        ? new Result.Refused<>(RequestTag.WITHDRAWN)
-                        : new Result.Unknown<>();
+                isWithdrawn ? new Result.Refused<>(OutcomeCodec.WITHDRAWN) : new Result.Unknown<>();
         };
         var refusal = outcome.state() == StoredReply.State.REFUSED
                 ? outcome.knownException(type.codecs(), activation.host.surroundings())
                 : null;
         var message = new CallResult(
-                type.standsFor().actorClass(), type.messages().classOf(number), sent, result, call.id, refusal);
+                type.standsFor().actorClass(),
+                type.messages().classOf(number),
+                sent,
+                result,
+                call.id,
+                refusal,
+                isWithdrawn);
         return call.content == null
                 ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
                 : ObservedMessage.followUp(

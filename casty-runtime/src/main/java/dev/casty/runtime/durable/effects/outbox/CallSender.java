@@ -6,12 +6,12 @@ import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
-import dev.casty.runtime.durable.effects.context.AttemptResult;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.CallTable.Call;
@@ -209,29 +209,28 @@ public final class CallSender {
     /**
      * Takes the outcome from an attempt of a call's outbox entry, and returns what the attempt means for its channel.
      */
-    AttemptResult attemptEnded(DeliveryAttempt attempt, AttemptResult result) {
-        var failure = result.failure();
-        var reply = result.reply();
+    AttemptOutcome attemptEnded(DeliveryAttempt attempt, AttemptOutcome result) {
+        var failure = result.cause();
+        var reply = result instanceof AttemptOutcome.Handled handled ? handled.reply() : null;
         boolean isDurable = attempt.destination.channel.isPipelined();
         if (isDurable) {
-            releases.attemptEnded(attempt.delivery.entry.sequence(), attempt.destination, failure);
+            releases.attemptEnded(attempt.delivery.entry.sequence(), attempt.destination, result);
         }
         if (failure instanceof NoReplyException) {
             reply = new RequestStatus(RequestStatus.Kind.NO_REPLY, "");
-        } else if (failure != null && result.isPermanent() && !isDurable) {
+        } else if (result instanceof AttemptOutcome.Failed(var thrown, var isPermanent) && isPermanent && !isDurable) {
             // A durable receiver refuses with a status instead, once the refusal is committed.
-            var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            var cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
             doubtIfRetried(attempt.delivery);
-            reply = RequestStatus.refused(
-                    DeclaredRefusal.isCauseOf(failure) ? new DeclaredRefusal((RuntimeException) cause) : cause);
+            reply = RequestStatus.refused(Objects.requireNonNullElse(OutcomeCodec.decodeRefusal(thrown), cause));
         } else if (failure != null) {
-            return new AttemptResult(null, failure, false);
+            return result instanceof AttemptOutcome.Failed ? new AttemptOutcome.Failed(failure, false) : result;
         }
         var call = open.get(attempt.delivery.entry.id());
         if (call != null) {
             call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
         }
-        return new AttemptResult(null, null, false);
+        return AttemptOutcome.ACKNOWLEDGED;
     }
 
     /** A receiver that is not durable stands for an external system, where a failed attempt may have taken effect. */
@@ -264,7 +263,7 @@ public final class CallSender {
                     && call.needsCertainty()
                     && call.isUndelivered()
                     && (!mustBeCertain || call.hasDurableReceiver())) {
-                table.abandon(call.stored(), OpenCall.GIVEN_UP);
+                table.abandon(call.stored(), OutcomeCodec.ABANDONED);
                 activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> givenUp(call.id))));
             }
         }
@@ -273,7 +272,7 @@ public final class CallSender {
     /** The receiver may have answered while the withdrawal was being committed. */
     private void givenUp(String id) {
         var call = table.get(id);
-        if (call != null && call.reply().reason().equals(OpenCall.GIVEN_UP)) {
+        if (call != null && OutcomeCodec.isAbandoned(call.reply().reason())) {
             repaired(id);
         }
     }

@@ -2,12 +2,12 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.AttemptResult;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +25,9 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
 
     private final OutboxSender sender;
     private @Nullable DeliveredMessage message;
-    private @Nullable AttemptResult result;
+    private @Nullable AttemptOutcome result;
     /** Passes the result on to the sender's next activation. */
-    private @Nullable CompletableFuture<AttemptResult> handover;
+    private @Nullable CompletableFuture<AttemptOutcome> handover;
 
     DeliveryAttempt(OutboxSender sender, Destination destination, PendingDelivery delivery, long startNanos) {
         this.startNanos = startNanos;
@@ -77,7 +77,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         if (delivery.entry.isRolledBack()) {
             destination.channel.rollBack(delivery);
         } else {
-            end(new AttemptResult(null, cause, false));
+            end(new AttemptOutcome.Failed(cause, false));
         }
     }
 
@@ -88,15 +88,12 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     }
 
     @Override
-    public void onOutcome(DeliveredMessage delivered, @Nullable Object reply, @Nullable Throwable failure) {
-        end(
-                reply == null && failure == null
-                        ? AttemptResult.HANDLED
-                        : new AttemptResult(reply, failure, delivered.isPermanent()));
+    public void onOutcome(DeliveredMessage delivered, AttemptOutcome outcome) {
+        end(outcome);
     }
 
     /** Thread-safe. */
-    void end(AttemptResult outcome) {
+    void end(AttemptOutcome outcome) {
         result = outcome;
         sender.runInTurn(this);
     }
@@ -111,7 +108,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     }
 
     /** Returns a future of the outcome for the next activation. Must be called before the outcome is processed. */
-    CompletableFuture<AttemptResult> handOver() {
+    CompletableFuture<AttemptOutcome> handOver() {
         handover = new CompletableFuture<>();
         return handover;
     }

@@ -7,11 +7,10 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.QueueTicket;
-import dev.casty.runtime.actor.host.GivenUpDelivery;
-import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -49,17 +48,12 @@ final class DeliveryRetries {
      *
      * @param isCurrentRound false if an earlier failure has already ended the attempt's round
      */
-    void failed(
-            Destination destination,
-            PendingDelivery delivery,
-            Throwable failure,
-            boolean isPermanent,
-            boolean isCurrentRound) {
-        var ticket = DeliveredMessage.ticketIn(failure);
-        if (ticket != null || DeliveredMessage.isWaiting(failure)) {
-            waitsForPermit(destination, delivery, ticket, isCurrentRound);
+    void failed(Destination destination, PendingDelivery delivery, AttemptOutcome outcome, boolean isCurrentRound) {
+        if (outcome instanceof AttemptOutcome.Rejected rejected && rejected.reason() == Reason.WAITING) {
+            waitsForPermit(destination, delivery, rejected.ticket(), isCurrentRound);
             return;
         }
+        var failure = Objects.requireNonNull(outcome.cause(), "cause");
         if (isHandlerFailure(failure)) {
             delivery.entry.discardTicket();
         }
@@ -68,7 +62,7 @@ final class DeliveryRetries {
         // Nothing can take the name of an actor that has none.
         boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
         boolean isMissing =
-                delivery.storedKind() == DeliveryTerms.Kind.TO_EXISTING && MissingActor.isReportedBy(failure);
+                delivery.storedKind() == DeliveryTerms.Kind.TO_EXISTING && outcome.isRejected(Reason.MISSING);
         boolean isAnswered = isGone || isMissing || isHandlerFailure(failure);
         delivery.hasLostAttempt |= !isAnswered && !(failure instanceof MailboxFullException);
         if (delivery.givingUpFor != null) {
@@ -79,12 +73,13 @@ final class DeliveryRetries {
             backOff(destination, isSettled ? 0 : GIVE_UP_RETRY_NANOS);
         } else if (isAnswered) {
             var terms = sender.terms().of(destination, delivery);
-            boolean isLast = (isPermanent || isGone || isMissing || GivenUpDelivery.isReportedBy(failure))
+            boolean isPermanent = outcome instanceof AttemptOutcome.Failed failed && failed.isPermanent();
+            boolean isLast = (isPermanent || isGone || isMissing || outcome.isRejected(Reason.GIVEN_UP))
                     && !terms.kind().isNeverGivenUp();
             var attempts =
                     activation.failures.failed(subject, policy(destination, delivery, terms, failure), isLast, failure);
             if (attempts.isExhausted()) {
-                delivery.hasLostAttempt &= !GivenUpDelivery.isReportedBy(failure);
+                delivery.hasLostAttempt &= !outcome.isRejected(Reason.GIVEN_UP);
                 giveUp(destination, delivery, Descriptions.withRootCause(failure), attempts);
             }
             backOff(destination, attempts);

@@ -4,7 +4,9 @@ import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
-import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
@@ -39,9 +41,6 @@ final class OpenCall {
 
     /** How long the last inquiry for a deferred reply may take. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The reason of an outcome that gives way to a deferred reply. It is stored. */
-    static final String GIVEN_UP = "its step has been given up";
 
     final String id;
     final boolean hasDeadline;
@@ -189,7 +188,7 @@ final class OpenCall {
     /** A receiver that has deferred its reply is waited for, but not beyond a deadline or against an operator's will. */
     private void reopen(@Nullable Object reply) {
         boolean isDeferred = reply instanceof RequestStatus status && status.kind() == RequestStatus.Kind.PENDING;
-        if (!isDeferred || stored().reply().reason().equals(GIVEN_UP)) {
+        if (!isDeferred || OutcomeCodec.isAbandoned(stored().reply().reason())) {
             sender.table.resolve(stored(), StoredReply.PENDING);
             sender.results.forget(this);
             isInGrace = false;
@@ -291,10 +290,10 @@ final class OpenCall {
                     : new RequestTag(RequestTag.Kind.INQUIRY, sender.nameFor(receiver.endpoint()), 0);
             var position = new DeliveryPosition(call.sequence(), call.number(), 0, activation.generation());
             inquiry = current;
-            receiver.send(message, position, tag, (reply, failure) -> {
+            receiver.send(message, position, tag, outcome -> {
                 if (inquiry == current) {
                     inquiry = null;
-                    inquiryEnded(receiver, reply, failure, isPolling);
+                    inquiryEnded(receiver, outcome, isPolling);
                 }
             });
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
@@ -303,13 +302,8 @@ final class OpenCall {
         }
     }
 
-    private void inquiryEnded(
-            CallPeer receiver, @Nullable Object reply, @Nullable Throwable failure, boolean wasPolling) {
-        if (isInGrace && failure != null && MissingActor.isReportedBy(failure)) {
-            giveUp();
-        } else if (failure != null) {
-            inquiryFailed(receiver.endpoint().path(), failure);
-        } else {
+    private void inquiryEnded(CallPeer receiver, AttemptOutcome outcome, boolean wasPolling) {
+        if (outcome instanceof AttemptOutcome.Handled(var reply)) {
             var call = stored();
             endInquiries();
             receiverType = receiver.type();
@@ -317,6 +311,10 @@ final class OpenCall {
             if (!isPending()) {
                 sender.releases.afterFetching(call, receiver);
             }
+        } else if (isInGrace && outcome.isRejected(Reason.MISSING)) {
+            giveUp();
+        } else {
+            inquiryFailed(receiver.endpoint().path(), Objects.requireNonNull(outcome.cause(), "cause"));
         }
     }
 

@@ -5,11 +5,11 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.AttemptResult;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
@@ -244,7 +244,8 @@ public final class OutboxSender {
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
             var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
-            attempt.end(new AttemptResult(null, e instanceof CodecException ? e : new CodecException(text, e), false));
+            attempt.end(
+                    new AttemptOutcome.Failed(e instanceof CodecException ? e : new CodecException(text, e), false));
         }
     }
 
@@ -269,7 +270,7 @@ public final class OutboxSender {
         activation.host.runInTurn(attempt);
     }
 
-    void attemptEnded(DeliveryAttempt attempt, AttemptResult outcome) {
+    void attemptEnded(DeliveryAttempt attempt, AttemptOutcome outcome) {
         if (!activation.isCurrent()) {
             endActivation.run();
             return;
@@ -280,11 +281,11 @@ public final class OutboxSender {
         if (isLatest) {
             delivery.lastAttempt = null;
         }
-        if (outcome.failure() == null) {
+        if (outcome instanceof AttemptOutcome.Handled) {
             destination.unconfirmedAttempts--;
         }
         var result = delivery.entry.message().isCall() ? calls().attemptEnded(attempt, outcome) : outcome;
-        var reply = result.reply();
+        var reply = result instanceof AttemptOutcome.Handled handled ? handled.reply() : null;
         if (delivery.reply != null) {
             return; // an earlier attempt has brought the reply
         } else if (reply != null
@@ -294,11 +295,10 @@ public final class OutboxSender {
             replies.received(destination, delivery, reply);
         } else {
             boolean isCurrentRound = destination.channel.attemptEnded(delivery, attempt.round);
-            var failure = result.failure();
-            if (failure == null || failure instanceof NoReplyException) {
+            if (result instanceof AttemptOutcome.Handled || result.cause() instanceof NoReplyException) {
                 delivery.isHandled = true;
             } else if (isLatest && !delivery.isHandled) {
-                retries.failed(destination, delivery, failure, result.isPermanent(), isCurrentRound);
+                retries.failed(destination, delivery, result, isCurrentRound);
             }
             advance(destination);
         }
@@ -313,7 +313,7 @@ public final class OutboxSender {
     }
 
     void failedEarly(Destination destination, PendingDelivery head, Throwable failure) {
-        retries.failed(destination, head, failure, false, true);
+        retries.failed(destination, head, new AttemptOutcome.Failed(failure, false), true);
         advance(destination);
     }
 
@@ -577,7 +577,7 @@ public final class OutboxSender {
                 attempt.withdraw();
             }
         } else if (call.reply != null) {
-            calls.put(handoverKey(call), CompletableFuture.completedFuture(new AttemptResult(call.reply, null, false)));
+            calls.put(handoverKey(call), CompletableFuture.completedFuture(new AttemptOutcome.Handled(call.reply)));
         } else if (attempt != null) {
             calls.put(handoverKey(call), attempt.handOver());
         }

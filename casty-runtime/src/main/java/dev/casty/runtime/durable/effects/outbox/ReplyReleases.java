@@ -1,8 +1,9 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.ActorFailedException;
-import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.CallTable.Call;
@@ -24,9 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A release is sent only once. If it is lost, closing the sequence releases the replies that were given at once, and
  * the answer to the receiver's next announcement releases a deferred one.
  */
-public final class ReplyReleases {
-    /** Ends the text with which a receiver holds back a call. It is part of the wire protocol. */
-    public static final String TOO_MANY = "too many replies that their callers have yet to release";
+final class ReplyReleases {
 
     private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -56,9 +55,9 @@ public final class ReplyReleases {
     }
 
     /** Releases the replies that have come with a sequence's confirmations, and again if the receiver asks for that. */
-    void attemptEnded(DeliverySequence sequence, Destination to, @Nullable Throwable failure) {
-        boolean isHeldBack = failure instanceof MailboxFullException
-                && String.valueOf(failure.getMessage()).endsWith(TOO_MANY);
+    void attemptEnded(DeliverySequence sequence, Destination to, AttemptOutcome outcome) {
+        var failure = outcome.cause();
+        boolean isHeldBack = outcome.isRejected(Reason.UNRELEASED_REPLIES);
         if (isHeldBack) {
             heldBack.add(to);
         } else if (failure instanceof ActorFailedException) {
@@ -103,7 +102,7 @@ public final class ReplyReleases {
         activation.parts.calls().writeSoon();
         activation.commitThen(() -> {
             uncommitted--;
-            batch.forEach(each -> each.receiver().signal(each.signal(), (reply, failure) -> resume(each.resumed())));
+            batch.forEach(each -> each.receiver().signal(each.signal(), outcome -> resume(each.resumed())));
         });
     }
 

@@ -156,7 +156,7 @@ final class SequenceCloser {
                             receiver,
                             position,
                             activation.system.events(),
-                            (request, reply, failure) -> activation.runInTurn(() -> answered(request, failure)))
+                            (request, outcome) -> activation.runInTurn(() -> answered(request, outcome.cause())))
                     .withTag(isCarriedByCall() ? RequestTag.WITHDRAWAL : null);
             inFlight.transmit();
         }

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.Result;
-import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
@@ -137,7 +136,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             methods.handleResult(message);
             boolean isDecisive = session.notes.removeOutsideCall(message.id());
             if (driver.state().stage() == Stage.CALLING) {
-                var outcome = outcomeOf(message.result());
+                var outcome = outcomeOf(message);
                 if (isDecisive && outcome != CallOutcome.DONE) {
                     recordRefusal(message.refusal());
                     driver.machine().outsideCallFailed(failureOf(message, outcome));
@@ -148,7 +147,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         }
         var machine = driver.machine();
         var returned = methods.call(scope(), message, () -> methods.handleResult(message));
-        var outcome = outcomeOf(message.result());
+        var outcome = outcomeOf(message);
         boolean isRefused = outcome == CallOutcome.REFUSED || outcome == CallOutcome.WITHDRAWN;
         if (isRefused && mayBlock()) {
             session.notes.addRefusedCall(
@@ -166,11 +165,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         return state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep();
     }
 
-    private static CallOutcome outcomeOf(Result<?> result) {
-        return switch (result) {
+    private static CallOutcome outcomeOf(CallResult message) {
+        return switch (message.result()) {
             case Result.Done<?> done -> CallOutcome.DONE;
-            case Result.Refused<?>(var reason) ->
-                reason.equals(RequestTag.WITHDRAWN) ? CallOutcome.WITHDRAWN : CallOutcome.REFUSED;
+            case Result.Refused<?> refused -> message.isWithdrawn() ? CallOutcome.WITHDRAWN : CallOutcome.REFUSED;
             case Result.Unknown<?> unknown -> CallOutcome.UNKNOWN;
         };
     }

@@ -1,0 +1,110 @@
+package dev.casty.runtime.actor.failure;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.AskException;
+import dev.casty.MailboxFullException;
+import dev.casty.runtime.actor.delivery.QueueTicket;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
+import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.saga.SagaStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between typed outcomes and the texts that stand for them on the wire and in stored states, which have only an
+ * exception's class and message. Released nodes recognize these texts, so they must not change. No other class reads them.
+ */
+public final class OutcomeCodec {
+    /** The reason with which a receiver answers a withdrawal that came in time. */
+    public static final String WITHDRAWN = "the call was withdrawn";
+
+    /** The reason that a saga stores for a call whose step it has given up. */
+    public static final String ABANDONED = "its step has been given up";
+
+    public static final String UNKNOWN_MESSAGE = "does not know the message";
+
+    private static final String WAITING = " and will be repeated";
+    private static final String PARKED = " The delivery is parked with the ticket ";
+    private static final String MISSING = "there is no actor ";
+    private static final String GIVEN_UP = "the sender has given up the delivery ";
+    private static final String UNRELEASED_REPLIES = "too many replies that their callers have yet to release";
+    private static final String REFUSED = "the actor refused the message: ";
+
+    private OutcomeCodec() {}
+
+    // ---- rejections
+
+    /** Rejects a delivery that has no permit yet. Without a ticket, it keeps its place in the limit's queue. */
+    public static Rejected waiting(String receiver, String limit, @Nullable QueueTicket ticket) {
+        var text = ticket == null
+                ? " has no permit of the limit " + limit + " yet. The delivery keeps its place" + WAITING
+                : " has no room in the queue of the limit " + limit + "." + PARKED + ticket.text();
+        return new Rejected(Reason.WAITING, new MailboxFullException(receiver + text), ticket);
+    }
+
+    /** Rejects a message for an actor that doesn't exist. The description begins with its path. */
+    public static Rejected missing(String description) {
+        return new Rejected(Reason.MISSING, new ActorStoppedException(MISSING + description, null), null);
+    }
+
+    public static Rejected givenUp(String deliveryId) {
+        var cause = new IllegalStateException("its last attempt has failed");
+        return new Rejected(Reason.GIVEN_UP, new ActorFailedException(GIVEN_UP + deliveryId, cause), null);
+    }
+
+    public static Rejected unreleasedReplies(String receiver, Object call) {
+        var text = receiver + " did not handle " + Descriptions.name(call) + ": it already has " + UNRELEASED_REPLIES;
+        return new Rejected(Reason.UNRELEASED_REPLIES, new MailboxFullException(text), null);
+    }
+
+    /** Returns the outcome of an attempt that has ended with an exception, which may come from another node. */
+    public static AttemptOutcome decode(AskException failure, boolean isPermanent) {
+        var text = String.valueOf(failure.getMessage());
+        int at = failure instanceof MailboxFullException ? text.lastIndexOf(PARKED) : -1;
+        var ticket = at < 0 ? null : QueueTicket.parse(text.substring(at + PARKED.length()));
+        var reason = switch (failure) {
+            case MailboxFullException full when ticket != null || text.endsWith(WAITING) -> Reason.WAITING;
+            case MailboxFullException full when text.endsWith(UNRELEASED_REPLIES) -> Reason.UNRELEASED_REPLIES;
+            case ActorStoppedException stopped when text.startsWith(MISSING) -> Reason.MISSING;
+            case ActorFailedException failed when text.startsWith(GIVEN_UP) -> Reason.GIVEN_UP;
+            default -> !isPermanent && text.contains(UNKNOWN_MESSAGE) ? Reason.UNKNOWN_MESSAGE : null;
+        };
+        return reason == null ? new AttemptOutcome.Failed(failure, isPermanent) : new Rejected(reason, failure, ticket);
+    }
+
+    // ---- declared refusals, which a caller of an earlier release gets as the cause of a failure
+
+    static ActorFailedException encodeRefusal(RuntimeException refusal) {
+        return new ActorFailedException(REFUSED + Descriptions.describe(refusal), refusal);
+    }
+
+    /** Returns the declared refusal that a failure stands for, or null. */
+    public static @Nullable DeclaredRefusal decodeRefusal(Throwable failure) {
+        return failure instanceof ActorFailedException
+                        && failure.getCause() instanceof RuntimeException refusal
+                        && String.valueOf(failure.getMessage()).startsWith(REFUSED)
+                ? new DeclaredRefusal(refusal)
+                : null;
+    }
+
+    /** Returns the message for a failure whose cause has been replaced, so that it is no refusal that can be thrown. */
+    public static String withoutRefusalMark(String message) {
+        return message.startsWith(REFUSED) ? "the actor refused with " + message.substring(REFUSED.length()) : message;
+    }
+
+    // ---- stored reasons
+
+    /** Returns why a saga waits for an operator, or an empty string if it doesn't. */
+    public static String operatorReasonIn(String reason) {
+        return reason.startsWith(SagaStatus.NEEDS_OPERATOR) ? reason.substring(SagaStatus.NEEDS_OPERATOR.length()) : "";
+    }
+
+    public static boolean isWithdrawn(String reason) {
+        return reason.endsWith(WITHDRAWN);
+    }
+
+    public static boolean isAbandoned(String reason) {
+        return reason.equals(ABANDONED);
+    }
+}
