@@ -79,17 +79,13 @@ public abstract class ActorType<A, R extends ActorRef> {
         return 1;
     }
 
-    /** Returns whether the class is durable, and has version 2 of the defaults or a later one. */
-    public final boolean hasLosslessDefaults() {
-        return durable() && defaults() >= 2;
-    }
-
     /**
-     * Returns whether an instance may hold state that is derived from its persisted fields, so that restoring those
-     * fields is not enough to roll back a refusal. Only meaningful for a durable actor whose refusals roll back.
+     * Returns whether an instance of a durable actor may hold state that is derived from its persisted fields, so that
+     * restoring those fields is not enough for a rollback. Older annotation processors have examined only the classes that
+     * could refuse, so the result for any other is true unless it is overridden.
      */
     public boolean mayHoldDerivedState() {
-        return false;
+        return defaults() < 2 && codecs().refusals().isEmpty() && !SagaActor.class.isAssignableFrom(actorClass());
     }
 
     /** Returns the name that identifies the class in journals and between nodes; see {@code @StableName}. */

@@ -189,10 +189,12 @@ final class DispatchWriter {
     //     return true;
     // }
     private static void addDerivedState(ActorModel actor, int defaultsVersion, TypeSpec.Builder dispatch) {
-        boolean declaresRefusals = !actor.refusals().isEmpty() || !actor.steps().isEmpty();
-        // In version 2, ctx.refuse rolls back too, and the runtime notices a change of the timers or children.
-        if (defaultsVersion > 1 ? actor.mayHoldDerivedFields() : declaresRefusals && actor.mayHoldDerivedState()) {
-            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("true")));
+        boolean isAssumed = defaultsVersion < 2
+                && actor.refusals().isEmpty()
+                && actor.steps().isEmpty();
+        boolean mayHold = actor.mayHoldDerivedState();
+        if (actor.durability() instanceof Durable && (mayHold || isAssumed)) {
+            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("$L", mayHold)));
         }
     }
 

@@ -131,20 +131,13 @@ public record ActorModel(
                         .noneMatch(each -> each.role() == Parameter.Role.REPLY_TO);
     }
 
-    /** Like {@link #mayHoldDerivedState}, but disregards what start hooks do outside of the fields. */
-    public boolean mayHoldDerivedFields() {
+    /** Returns whether a durable actor may hold state that restoring its persisted fields would leave stale. */
+    public boolean mayHoldDerivedState() {
         return durability instanceof Durability.Durable durable
                 && (derivedFields().findAny().isPresent()
                         || durable.behaviors().stream()
                                 .anyMatch(each -> each.restoredFields().size()
                                         < each.fields().size()));
-    }
-
-    /** Returns whether a durable actor may hold state that restoring its persisted fields would leave stale. */
-    public boolean mayHoldDerivedState() {
-        boolean hasStartHook = !hooks(Hook.Kind.ON_START).isEmpty()
-                || !hooks(Hook.Kind.POST_RESTART).isEmpty();
-        return durability instanceof Durability.Durable && hasStartHook || mayHoldDerivedFields();
     }
 
     /**

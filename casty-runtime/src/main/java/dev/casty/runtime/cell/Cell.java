@@ -13,12 +13,14 @@ import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.behavior.Stash;
+import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.host.StateMergeRequest;
@@ -28,21 +30,27 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.send.ReceivingCell;
+import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.Timers;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.durable.PersistentActor;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.TurnHost;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
+import dev.casty.spi.Restored;
 import dev.casty.spi.SagaActor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -71,7 +79,7 @@ import org.jspecify.annotations.Nullable;
  * the collaborators, runs on the actor's thread and needs no locks.
  */
 public final class Cell extends ScheduledCell
-        implements Repetition.Source, CellContext, HostedActor, PersistentActor, Watcher {
+        implements Repetition.Source, CellContext, HostedActor, TurnHost, Watcher {
     private static final VarHandle STOP_REQUESTED;
 
     static {
@@ -166,22 +174,26 @@ public final class Cell extends ScheduledCell
             if (!Revalidation.admits(this, element)) {
                 return;
             }
-            CellLimits.warnIfBypassed(this, element);
+            HandlerInvoker.warnIfBypassed(this, element);
         }
         if (instance == null) {
             Dormancy.handle(this, element);
         } else if (!(element instanceof Envelope envelope)) {
-            HandlerInvoker.process(this, element, null, 0);
+            HandlerInvoker.process(this, element, null);
         } else {
             switch (envelope) {
-                case DeliveredMessage delivered
-                when type().limit(delivered.message()) != null -> CellLimits.handleLimited(this, delivered);
-                case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
+                case DeliveredMessage delivered -> {
+                    var limit = type().limit(delivered.message());
+                    if (limit == null) {
+                        HandlerInvoker.handleDelivery(this, delivered);
+                    } else {
+                        HandlerInvoker.handleLimited(this, delivered, limit);
+                    }
+                }
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask when ask.message() instanceof RuntimeRequest -> HandlerInvoker.answer(this, ask);
-                case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, 0, ask.observed());
-                case EffectMessage effect -> HandlerInvoker.handleEffect(this, effect);
-                case ObservedMessage observed -> HandlerInvoker.process(this, observed.message(), null, 0, observed);
+                case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, ask.observed());
+                case ObservedMessage observed -> HandlerInvoker.process(this, observed.message(), null, observed);
                 case Continuation<?, ?> continuation -> HandlerInvoker.handleContinuation(this, continuation);
                 default -> HandlerInvoker.handleInternal(this, envelope);
             }
@@ -216,6 +228,11 @@ public final class Cell extends ScheduledCell
     }
 
     @Override
+    public void enqueueReply(Envelope element) {
+        environment().enqueueInOrder(this, element, true);
+    }
+
+    @Override
     void completePassivation() {
         Passivation.complete(this);
     }
@@ -247,16 +264,23 @@ public final class Cell extends ScheduledCell
         marks = 0;
     }
 
+    /** Runs a task that may run hooks, and during which there is no current message. */
+    void inHook(Runnable task) {
+        byte outer = (byte) (marks & Marks.IN_HOOK);
+        enterHook();
+        try {
+            task.run();
+        } finally {
+            marks = outer;
+        }
+    }
+
     boolean isMarked(int mark) {
         return (marks & mark) != 0;
     }
 
     void mark(int mark) {
         marks |= (byte) mark;
-    }
-
-    void unmark(int mark) {
-        marks &= (byte) ~mark;
     }
 
     /** Returns the marks and clears them. */
@@ -282,6 +306,37 @@ public final class Cell extends ScheduledCell
     @Nullable
     Ask currentAsk() {
         return !isMarked(Marks.IN_HOOK) && element() instanceof Ask ask ? ask : null;
+    }
+
+    @Override
+    public Input input() {
+        return !isMarked(Marks.IN_HOOK) && element() instanceof Input input ? input : Input.SENT;
+    }
+
+    // ---- actions that a rollback undoes
+
+    /** Returns the running turn, or null if the actions of the current handler or hook take effect at once. */
+    @Nullable
+    Turn reversibleTurn() {
+        var turn = hasCold() ? cold().turn : null;
+        return turn != null && turn.isReversible() && isAlive() ? turn : null;
+    }
+
+    /** Performs an action that ends earlier work, once the running turn can no longer be rolled back. */
+    void atEnd(Turn.Target target, Runnable action) {
+        var turn = reversibleTurn();
+        if (turn == null) {
+            action.run();
+        } else {
+            turn.atEnd(target, action);
+        }
+    }
+
+    void onRollback(Turn.Target target, Runnable undo) {
+        var turn = reversibleTurn();
+        if (turn != null) {
+            turn.onRollback(target, undo);
+        }
     }
 
     // ---- instance and behaviors
@@ -437,8 +492,8 @@ public final class Cell extends ScheduledCell
     @Override
     public void stopSelf() {
         checkOwnThread("stop");
-        if (hasCold() && CellTransaction.isHeld(this)) {
-            hold(DeferredEffect.of(this::requestStop));
+        if (hasCold() && reversibleTurn() != null) {
+            turn().stopAtEnd();
         } else if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {
             requestStop();
         } else {
@@ -563,7 +618,48 @@ public final class Cell extends ScheduledCell
         tellSystem(new SystemMessage.WatchedStopped(watched));
     }
 
-    // ---- callbacks from Persistence
+    // ---- callbacks from the turn and from Persistence
+
+    @Override
+    public Ending invoke(Input input) {
+        return HandlerInvoker.invoke(this, turn(), input);
+    }
+
+    @Override
+    public void forgetAnswer() {
+        marks &= (byte) ~Marks.ANSWERED;
+    }
+
+    @Override
+    public void restoreBehaviors(List<Restored<?>> stack) {
+        behaviorStack = null;
+        stack.forEach(each -> behaviorStack = BehaviorStack.push(each.behavior(), each.handlers(), behaviorStack));
+    }
+
+    @Override
+    public boolean skipsRestart(String effectId) {
+        return Supervisor.skipsRestart(this, effectId);
+    }
+
+    @Override
+    public void failed(ActorFailure failure, boolean isRolledBack) {
+        HandlerInvoker.failed(this, failure, isRolledBack);
+    }
+
+    @Override
+    public void replaceInstance(Throwable cause) {
+        inHook(() -> Supervisor.of(this).replaceStaleInstance(cause));
+    }
+
+    @Override
+    public void reload(Throwable cause) {
+        inHook(() -> Lifecycle.reload(this, cause));
+    }
+
+    @Override
+    public EventBus events() {
+        return environment().eventBus();
+    }
 
     @Override
     public String storedPath() {
@@ -596,7 +692,8 @@ public final class Cell extends ScheduledCell
 
     @Override
     public Repetition repetition() {
-        return CellTransaction.repetitionOf(this);
+        var way = input().way();
+        return way == Way.CALL ? Repetition.CALLED : way.isRetried() ? Repetition.RETRIED : Repetition.NONE;
     }
 
     @Override
@@ -615,7 +712,8 @@ public final class Cell extends ScheduledCell
     public boolean rollsBackInPlace(Object recovered) {
         return plan().durable()
                 && (recovered instanceof SagaActor<?>
-                        || type().hasLosslessDefaults()
+                        || Policy.of(type()).rollsBackEveryRefusal()
+                        || Supervisor.hasFailingEffects(this)
                         || !type().standsFor().codecs().refusals().isEmpty());
     }
 
@@ -671,7 +769,7 @@ public final class Cell extends ScheduledCell
     /** A cell also equals a {@link PathTarget} for its path. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof PathTarget stored && stored.leadsTo(this);
+        return this == other || other instanceof HostedPath stored && stored.equals(this);
     }
 
     @Override

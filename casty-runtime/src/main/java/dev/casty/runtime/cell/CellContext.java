@@ -5,8 +5,6 @@ import dev.casty.ActorSpec;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.ReplyTo;
-import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
@@ -14,16 +12,17 @@ import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
-import dev.casty.runtime.actor.timer.TimerMessage;
+import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.SpawnRules;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.RequestMessage;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
@@ -54,15 +53,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     /** The ref of a clustered actor addresses its name rather than this incarnation. */
     @Override
     default Target target() {
-        var cell = cell();
-        if (cell.isClustered()) {
-            return cell.environment().targetOf(cell);
-        }
-        return cell.type().key() != null
-                        && cell.isNamed()
-                        && PathTarget.isKey(cell.environment(), cell.path(), cell.type())
-                ? PathTarget.ofKey(cell.environment(), cell.name(), cell.type())
-                : cell;
+        return cell().environment().targetOf(cell());
     }
 
     // ---- children and death watch
@@ -92,21 +83,31 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void stopChild(ActorRef child) {
         var parent = cell();
         parent.checkOwnThread("stop");
-        Rollbacks.undoByRestart(parent);
         switch (GeneratedRef.of(child).target()) {
-            case Cell cell when cell.parent() == parent -> cell.requestStop();
-            case PathTarget stored when stored.isChildOf(parent) -> stored.requestStop();
+            case Cell cell when cell.parent() == parent -> Children.of(parent).stop(cell);
+            case HostedPath stored
+            when isChild(stored) -> {
+                if (stored.resolve() instanceof Cell cell) {
+                    Children.of(parent).stop(cell);
+                }
+            }
             default ->
                 throw new IllegalArgumentException(child + " is not a child of " + parent.path()
                         + ": ctx.stop(child) only stops children; use ctx.system().stop(ref) for other actors");
         }
     }
 
+    private boolean isChild(HostedPath other) {
+        var path = other.path();
+        return other.system() == cell().system()
+                && path.substring(0, path.lastIndexOf('/')).equals(cell().path());
+    }
+
     @Override
     default List<ActorRef> children() {
         cell().checkOwnThread("children");
         return Children.list(cell()).stream()
-                .filter(child -> !child.isPlaceholder())
+                .filter(child -> !child.isPlaceholder() && !(child.hasCold() && child.cold().isDiscarded))
                 .map(Cell::ref)
                 .toList();
     }
@@ -159,7 +160,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cell.checkOwnThread("unstash");
         var stash = cell.stashIfAny();
         if (stash != null) {
-            stash.unstashOne();
+            cell.atEnd(Turn.Target.OTHER, stash::unstashOne);
         }
     }
 
@@ -169,7 +170,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cell.checkOwnThread("unstashAll");
         var stash = cell.stashIfAny();
         if (stash != null) {
-            stash.unstashAll();
+            cell.atEnd(Turn.Target.OTHER, stash::unstashAll);
         }
     }
 
@@ -204,13 +205,31 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         Objects.requireNonNull(stage, "stage");
         Objects.requireNonNull(done, "done");
         Objects.requireNonNull(failed, "failed");
-        if (cell.isReplaceable()) {
-            cell.cold().continuations++;
-        }
         var continuation = new Continuation<R, T>(cell, done, failed);
-        Rollbacks.cancel(cell, continuation, stage);
+        if (cell.isReplaceable()) {
+            track(continuation, stage);
+        }
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
             stage.whenComplete(continuation::onOutcome);
+        }
+    }
+
+    /** Registers the callbacks of an actor whose instance or activation may be replaced before they run. */
+    private void track(Continuation<?, ?> continuation, CompletionStage<?> stage) {
+        var cell = cell();
+        var cold = cell.cold();
+        cold.continuations++;
+        continuation.activation = cold;
+        continuation.outdatedInstances = cold.outdatedInstances;
+        var persistence = cold.persistence;
+        if (persistence != null) {
+            continuation.creator = persistence.staleInstanceGuard().running(cell.instance());
+            // No rollback takes back an ask that a blocking one has sent.
+            if (!FutureAsk.isSourceOf(stage)
+                    || FutureAsk.isHeldFor(stage)
+                    || !persistence.effects().hasReleasedEarly()) {
+                cell.onRollback(Turn.Target.OTHER, continuation.cancellation(stage));
+            }
         }
     }
 
@@ -242,7 +261,24 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         }
         Losses.started(cell, LossLog.Source.TIMER, message);
         var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
-        return Rollbacks.follow(cell, timer, message.getClass());
+        if (cold.turn == null) {
+            return timer;
+        }
+        cell.onRollback(targetOf(timer), timer::cancel);
+        return () -> {
+            if (cell.isOnOwnThread()) {
+                cell.atEnd(targetOf(timer), timer::cancel);
+            } else {
+                timer.cancel();
+            }
+        };
+    }
+
+    private Turn.Target targetOf(Timer timer) {
+        if (timer.message().getClass().isInstance(cell().current())) {
+            return Turn.Target.OWN_TIMER;
+        }
+        return timer.isPending() ? Turn.Target.HANDLE : Turn.Target.OTHER;
     }
 
     @Override
@@ -253,16 +289,17 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             throw new IllegalArgumentException("the receive timeout must be positive, but was " + timeout);
         }
         Objects.requireNonNull(message, "message");
-        cancelReceiveTimeout();
-        cell.cold().receiveTimeout = ReceiveTimeout.start(cell, message, Timers.nanos(timeout));
+        cell.atEnd(Turn.Target.OTHER, () -> {
+            Lifecycle.cancelReceiveTimeout(cell.cold());
+            cell.cold().receiveTimeout = ReceiveTimeout.start(cell, message, Timers.nanos(timeout));
+        });
         Losses.started(cell, LossLog.Source.TIMER, message);
     }
 
     @Override
     default void cancelReceiveTimeout() {
         cell().checkOwnThread("cancelReceiveTimeout");
-        Rollbacks.restoreReceiveTimeout(cell());
-        Lifecycle.cancelReceiveTimeout(cell().coldIfAny());
+        cell().atEnd(Turn.Target.OTHER, () -> Lifecycle.cancelReceiveTimeout(cell().coldIfAny()));
     }
 
     // ---- durable state, deliveries and reminders
@@ -271,13 +308,12 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void erase() {
         var cell = cell();
         cell.checkOwnThread("erase");
-        CellTransaction.forbid(cell, "erase its state");
+        cell.requireNoTransaction("erase its state");
         if (!cell.type().durable()) {
             throw new IllegalStateException(cell.path() + " is not durable, so it has no storage to erase");
         }
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            CellEffects.of(cell, persistence).eraseAtEnd();
+        if (cell.persistence() != null) {
+            CellEffects.of(cell).eraseAtEnd();
         }
     }
 
@@ -285,10 +321,11 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void deleteState() {
         var cell = cell();
         cell.checkOwnThread("deleteState");
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            CellSagas.beforeDeletion(cell);
-            persistence.deleteAtEnd();
+        if (cell.persistence() != null) {
+            if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
+                CellEffects.interpreter(cell, saga).beforeDeletion();
+            }
+            cell.turn().deleteAtEnd();
         } else if (cell.type().durable()) {
             cell.requestStop(); // spawned with durable(false), so stopping discards the state
         } else {
@@ -357,17 +394,13 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default Optional<String> deliveryId() {
         cell().currentMessage("deliveryId");
-        return switch (cell().element()) {
-            case EffectMessage effect -> effect.deliveryId();
-            case DeliveredMessage delivered -> Optional.of(delivered.delivery().id());
-            case null, default -> Optional.empty();
-        };
+        return cell().input().deliveryId();
     }
 
     @Override
     default Optional<String> requestId() {
         cell().currentMessage("requestId");
-        return cell().element() instanceof RequestMessage request ? request.requestId() : Optional.empty();
+        return cell().input().requestId();
     }
 
     @Override
@@ -429,28 +462,22 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cell.checkOwnThread("openCalls");
         var persistence = cell.persistence();
         var parts = persistence == null ? null : persistence.state().partsIfAny();
-        boolean isHandlingResult = !cell.isMarked(Marks.IN_HOOK)
-                && cell.element() instanceof EffectMessage effect
-                && effect.message() instanceof CallResult;
+        boolean isHandlingResult = !cell.isMarked(Marks.IN_HOOK) && cell.current() instanceof CallResult;
         return parts == null || !parts.hasCalls() ? 0 : parts.calls().countOwn() - (isHandlingResult ? 1 : 0);
     }
 
     @Override
     default Map<String, String> traceHeaders() {
-        var observed = switch (cell().element()) {
-            case Ask ask -> ask.observed();
-            case EffectMessage effect -> effect.observed();
-            case TimerMessage timer -> timer.observed();
-            case DeathWatch.Notice notice -> notice.observed();
-            case ObservedMessage plain -> plain;
-            case null, default -> null;
-        };
+        var observed = cell().element() instanceof ObservedMessage plain
+                ? plain
+                : cell().input().observed();
         return observed == null ? Map.of() : Map.copyOf(ObservedMessage.headersOf(observed));
     }
 
     @Override
     default <R extends @Nullable Object> SagaRun<R> sagaRun(
             SagaActor<R> saga, GeneratedContext<?> context, SagaRun.Refusals refusals) {
-        return CellSagas.interpreter(cell(), saga, context, refusals);
+        return new SagaInterpreter<>(
+                saga, context, cell(), refusals, CellEffects.of(cell()).saga());
     }
 }

@@ -9,26 +9,25 @@ import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.Barrier;
-import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.supervision.CellState;
-import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.EventEmitter;
 import dev.casty.runtime.durable.effects.ReminderSchedule;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
+import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.runtime.durable.effects.stream.EventReads;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaProgress;
 import dev.casty.spi.Target;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Duration;
@@ -41,25 +40,26 @@ import org.jspecify.annotations.Nullable;
 /** Connects a durable cell with the {@link ActorEffects} of its current activation. */
 final class CellEffects implements EffectHost {
     private final Cell cell;
-    private final Persistence persistence;
+    private final Turn turn;
 
-    private CellEffects(Cell cell, Persistence persistence) {
+    private CellEffects(Cell cell) {
         this.cell = cell;
-        this.persistence = persistence;
+        turn = cell.turn();
     }
 
     /** Returns a durable cell's effects, creating them if it has none for its current state. */
-    static ActorEffects of(Cell cell, Persistence persistence) {
-        var effects = cell.cold().effects;
-        if (effects == null || !effects.isCurrent()) {
-            close(cell, false);
-            effects = new ActorEffects(
-                    new CellEffects(cell, persistence),
-                    cell.environment().effects(),
-                    persistence.state().parts());
-            cell.cold().effects = effects;
-        }
+    static ActorEffects of(Cell cell) {
+        var effects = ActorEffects.of(
+                cell.cold().effects,
+                () -> new CellEffects(cell),
+                cell.environment().effects());
+        cell.cold().effects = effects;
         return effects;
+    }
+
+    /** Returns the interpreter of a saga, for questions that run none of its methods. */
+    static SagaInterpreter<?> interpreter(Cell cell, SagaActor<?> saga) {
+        return new SagaInterpreter<>(saga, cell.context(), cell, receiver -> {}, of(cell).saga());
     }
 
     /** Runs the work that is due. */
@@ -94,7 +94,7 @@ final class CellEffects implements EffectHost {
 
     static void call(Cell cell, ActorRef receiver, Object message, @Nullable Duration timeout) {
         cell.checkAlive("call");
-        var effects = of(cell, requireDurable(cell, "its calls", "use askAsync with ctx.pipeToSelf"));
+        var effects = requireDurable(cell, "its calls", "use askAsync with ctx.pipeToSelf");
         if (!cell.isHolding()) {
             throw new IllegalStateException(cell.path() + " must use call only in its handlers and hooks");
         }
@@ -103,22 +103,20 @@ final class CellEffects implements EffectHost {
 
     /** Replies through a {@code ReplyTo} that was read from a state or a message. */
     static void answerRequest(Cell cell, StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
-        var persistence = cell.persistence();
-        if (persistence == null || !cell.isHolding() || !cell.isAlive()) {
+        if (!cell.isHolding() || !cell.isAlive()) {
             throw new IllegalStateException("a stored ReplyTo of a once request or a call must be used in a handler of"
                     + " the durable actor that received it, but was used by " + cell.path());
         }
-        of(cell, persistence).answer(request, reply, failure);
+        of(cell).answer(request, reply, failure);
     }
 
     private static ActorEffects forDelivery(Cell cell) {
         cell.checkAlive("deliverTo");
-        return of(cell, requireDurable(cell, "its deliveries", "send the message without deliverTo"));
+        return requireDurable(cell, "its deliveries", "send the message without deliverTo");
     }
 
-    private static Persistence requireDurable(Cell cell, String feature, String alternative) {
-        var persistence = cell.persistence();
-        if (persistence == null || !cell.plan().durable()) {
+    private static ActorEffects requireDurable(Cell cell, String feature, String alternative) {
+        if (!cell.hasDurableState()) {
             throw new IllegalStateException(cell.path()
                     + (cell.type().durable()
                             ? " was spawned with durable(false), so it can't persist " + feature
@@ -127,39 +125,27 @@ final class CellEffects implements EffectHost {
                                     + cell.type().name() + " with @Durable")
                     + ", or " + alternative + " if losing it is acceptable");
         }
-        return persistence;
+        return of(cell);
     }
 
     static ReminderSchedule reminders(Cell cell, String method) {
         cell.checkAlive(method);
-        var persistence = requireDurable(cell, "its reminders", "schedule the message with ctx.schedule(...)");
-        if (!persistence.wakesActors()) {
+        var effects = requireDurable(cell, "its reminders", "schedule the message with ctx.schedule(...)");
+        if (!cell.turn().persistence().wakesActors()) {
             throw new IllegalStateException("the journal of " + cell.path() + " does not store wake times, so it can't"
                     + " hold reminders: use a FileJournal, or implement OpenJournal.due(...)");
         }
-        return of(cell, persistence).reminderSchedule();
+        return effects.reminderSchedule();
     }
 
     static EventEmitter emitter(Cell cell) {
-        var persistence = requireDurable(cell, "its events", "send them as messages");
-        return of(cell, persistence).emitter();
+        return requireDurable(cell, "its events", "send them as messages").emitter();
     }
 
     static void answerEventRequest(Cell cell, Ask ask) {
         var persistence = cell.plan().durable() ? cell.persistence() : null;
         EventReads.answer(
                 ask, cell.path(), persistence, cell.environment().effects().eventWatches());
-    }
-
-    /** Called when the handler of an effect has failed. Its rollback doesn't take back what it has asked for. */
-    static void warnOfRepeatedAsk(Cell cell, EffectMessage effect) {
-        if (effect.asked() != null) {
-            var text = cell.path() + " has failed while handling " + Descriptions.name(effect.message())
-                    + " after it had asked " + effect.asked()
-                    + ", and each retry asks again. If that changes anything, use ctx.deliverTo(...), ctx.call(...) or"
-                    + " once(id)";
-            cell.environment().eventBus().warn(cell.type().actorClass(), text);
-        }
     }
 
     /** Continues the work that the state contains, after a start, a restart or a merge. */
@@ -169,7 +155,7 @@ final class CellEffects implements EffectHost {
         if (persistence != null && parts != null && parts.hasEffects()) {
             cell.environment().effects().wakeControl().activated(cell.path());
             reportPendingWork(cell);
-            of(cell, persistence).started();
+            of(cell).started();
         }
     }
 
@@ -179,14 +165,6 @@ final class CellEffects implements EffectHost {
         if (cold != null && cold.effects != null) {
             cold.effects.close(isMoving);
             cold.effects = null;
-            throttle(cell, false);
-        }
-    }
-
-    /** Pauses or resumes the message handling of a running actor. */
-    private static void throttle(Cell cell, boolean on) {
-        if (cell.is(on ? CellState.RUNNING : CellState.THROTTLED)) {
-            cell.enter(on ? CellState.THROTTLED : CellState.RUNNING);
         }
     }
 
@@ -200,7 +178,7 @@ final class CellEffects implements EffectHost {
         if (persistence != null
                 && parts != null
                 && (parts.hasRequests() || cell.instanceIfAny() instanceof SagaActor)) {
-            of(cell, persistence); // a start or stop hook runs without the effects, which end the requests
+            of(cell); // a start or stop hook runs without the effects, which end the requests
         }
         if (cold.effects != null) {
             cold.effects.deleted();
@@ -264,7 +242,7 @@ final class CellEffects implements EffectHost {
         root.runInTurn(() -> {
             var persistence = root.persistence();
             if (persistence != null && persistence.isLoaded() && !root.isStopped()) {
-                of(root, persistence).descendantHasReminders(path, hasReminders);
+                of(root).descendantHasReminders(path, hasReminders);
             }
         });
     }
@@ -296,7 +274,17 @@ final class CellEffects implements EffectHost {
 
     @Override
     public Persistence persistence() {
-        return persistence;
+        return turn.persistence();
+    }
+
+    @Override
+    public Turn turn() {
+        return turn;
+    }
+
+    @Override
+    public @Nullable Object instance() {
+        return cell.instanceIfAny();
     }
 
     @Override
@@ -321,7 +309,7 @@ final class CellEffects implements EffectHost {
 
     @Override
     public ReceiverLocator receivers() {
-        return new LocalReceivers(cell.environment());
+        return cell.environment().receivers();
     }
 
     @Override
@@ -330,35 +318,8 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public Object currentMessage() {
-        return cell.currentMessage("the current message");
-    }
-
-    @Override
-    public boolean handleResult(CallResult message) throws Throwable {
-        return CellSagas.callResultMethod(cell, message);
-    }
-
-    @Override
-    public void rollBackInPlace(Throwable refusal) {
-        Lifecycle.rollBackInPlace(cell, refusal);
-    }
-
-    @Override
     public void refusedThroughHandle(Throwable cause) {
         Replier.refusedThroughHandle(cell, cause);
-    }
-
-    @Override
-    public @Nullable SagaProgress sagaProgress() {
-        return cell.instanceIfAny() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
-    }
-
-    @Override
-    public void sagaProgress(SagaProgress progress) {
-        if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
-            saga.sagaProgress(progress);
-        }
     }
 
     @Override
@@ -377,7 +338,7 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public void enqueueFirst(EffectMessage message) {
+    public void enqueueFirst(InboxItem message) {
         cell.ensureStash().addUnstashed(message);
     }
 
@@ -389,7 +350,10 @@ final class CellEffects implements EffectHost {
     @Override
     public void setThrottled(boolean on) {
 
-        throttle(cell, on && cell.instanceIfAny() != null);
+        boolean pauses = on && cell.instanceIfAny() != null;
+        if (cell.is(pauses ? CellState.RUNNING : CellState.THROTTLED)) {
+            cell.enter(pauses ? CellState.THROTTLED : CellState.RUNNING);
+        }
     }
 
     @Override
@@ -410,12 +374,8 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public void commit(@Nullable DeferredEffect then) {
-        try {
-            persistence.commit(cell.isRunning() ? cell.instanceIfAny() : null, then);
-        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
-            Supervisor.fail(cell, e);
-        }
+    public void commit(List<DeferredEffect> then) {
+        turn.commit(cell.isRunning() ? cell.instanceIfAny() : null, then);
     }
 
     @Override

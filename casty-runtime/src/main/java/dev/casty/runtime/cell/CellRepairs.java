@@ -46,7 +46,7 @@ public final class CellRepairs {
             var parts = persistence == null ? null : persistence.state().partsIfAny();
             result.complete(Optional.ofNullable(persistence)
                     .map(state -> parts != null && parts.hasEffects()
-                            ? CellEffects.of(cell, state).list(listing)
+                            ? CellEffects.of(cell).list(listing)
                             : List.of()));
         });
     }
@@ -57,7 +57,7 @@ public final class CellRepairs {
             if (persistence == null) {
                 result.complete(ActorRepair.Outcome.unfinished("it is stopping, or has not recovered its state"));
             } else {
-                CellEffects.of(cell, persistence).repair(repair, result::complete);
+                CellEffects.of(cell).repair(repair, result::complete);
             }
         });
     }
@@ -78,7 +78,7 @@ public final class CellRepairs {
             if (erases) {
                 reportSensitiveFields(cell, persistence);
             }
-            var effects = CellEffects.of(cell, persistence);
+            var effects = CellEffects.of(cell);
             var erasure = erases ? effects.eraseAtEnd() : null;
             var committed = commit(effects);
             var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
@@ -94,7 +94,7 @@ public final class CellRepairs {
                 result.complete(NOT_RUNNING);
                 return;
             }
-            var effects = CellEffects.of(cell, persistence);
+            var effects = CellEffects.of(cell);
             var outcome = effects.eraseRelayed(receiver) ? Erasure.PENDING_IN_OUTBOX : "";
             var unused = commit(effects).thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });

@@ -2,9 +2,13 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.durable.Turn;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +30,9 @@ final class Children {
     private @Nullable Cell last;
     /** For a top-level actor, the paths of the descendants that have reminders or pending deliveries. */
     private @Nullable Set<String> withPendingWork;
+
+    /** The children that the running turn stops when it ends. */
+    private Set<Cell> leaving = Set.of();
 
     private Children(Cell parent) {
         this.parent = parent;
@@ -75,7 +82,7 @@ final class Children {
         if (existing != null && existing.isPlaceholder()) {
             existing.requestStop();
         }
-        if (existing != null && !existing.isTerminating()) {
+        if (existing != null && !existing.isTerminating() && !leaving.contains(existing)) {
             return existing;
         }
         var child = new Cell(parent.environment(), parent, name, spec);
@@ -83,10 +90,84 @@ final class Children {
         return child;
     }
 
-    /** Adds a child, which starts once its predecessor with the same name has stopped. */
+    /**
+     * Adds a child, which starts once its predecessor with the same name has stopped. A turn that undoes every action launches it
+     * together with its messages, so that after a rollback it stops without ever having an instance.
+     */
     void start(Cell child, @Nullable Cell predecessor) {
         add(child);
-        Rollbacks.launch(parent, child, predecessor);
+        var turn = parent.reversibleTurn();
+        if (turn != null) {
+            turn.onRollback(Turn.Target.HANDLE, child::requestStop);
+        }
+        if (turn != null && turn.undoesEveryAction()) {
+            parent.hold(new Launch(child, predecessor));
+        } else {
+            launch(child, predecessor);
+        }
+    }
+
+    private void launch(Cell child, @Nullable Cell predecessor) {
+        if (predecessor == null) {
+            child.start();
+            return;
+        }
+        // The handler may wait for the child, and only the start hook could bring its predecessor back.
+        if (stopIfLeaving(predecessor) && parent.type().hasStartHook()) {
+            parent.turn().cantUndo();
+        }
+        child.startAfter(predecessor);
+    }
+
+    /** Stops a child once the running turn can no longer be rolled back. */
+    void stop(Cell child) {
+        if (parent.reversibleTurn() == null) {
+            child.requestStop();
+            return;
+        }
+        leaving = leaving.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>(1)) : leaving;
+        leaving.add(child);
+        parent.onRollback(Turn.Target.HANDLE, () -> leaving.remove(child));
+        parent.atEnd(Turn.Target.HANDLE, () -> stopIfLeaving(child));
+    }
+
+    private boolean stopIfLeaving(Cell child) {
+        boolean isLeaving = leaving.contains(child) && leaving.remove(child);
+        if (isLeaving) {
+            child.requestStop();
+        }
+        return isLeaving;
+    }
+
+    private final class Launch implements DeferredEffect {
+        private final Cell child;
+        private final @Nullable Cell predecessor;
+
+        Launch(Cell child, @Nullable Cell predecessor) {
+            this.child = child;
+            this.predecessor = predecessor;
+        }
+
+        @Override
+        public void release() {
+            launch(child, predecessor);
+        }
+
+        /** The predecessor may keep running, so the child neither waits for it nor reads its state. */
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            if (predecessor != null && contains(predecessor)) {
+                byName.replace(child.name(), child, predecessor);
+            }
+            child.cold().isDiscarded = true;
+            child.cold().persistence = null;
+            child.start();
+        }
+
+        @Override
+        public boolean mayReleaseEarly() {
+            return true;
+        }
     }
 
     void add(Cell child) {

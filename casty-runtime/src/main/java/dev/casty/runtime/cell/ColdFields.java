@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ final class ColdFields {
     /** Null unless the actor is durable. Unchanged until the actor stops or is passivated. */
     @Nullable
     Persistence persistence;
+
+    /** Set together with {@link #persistence}. */
+    @Nullable
+    Turn turn;
 
     /** The callbacks whose messages to their own actor may be unhandled. Tracked only if processes take turns at the journal. */
     int finishingContinuations;
@@ -66,10 +71,6 @@ final class ColdFields {
 
     @Nullable
     StashedAsks stashedAsks;
-
-    /** The argument of {@code ctx.refuse}, until the handler returns and is rolled back. */
-    @Nullable
-    Throwable refusal;
 
     @Nullable
     Timers timers;

@@ -3,10 +3,13 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorRef;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import java.util.HashMap;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks which actors an actor watches and which actors watch it, and sends the notifications when one stops. */
 final class DeathWatch {
+    /** Stands for the message of a watch that the running turn ends. */
+    private static final Object ENDING = new Object();
+
     /** Maps each watched actor to the message that announces its stop. */
     private final Map<Watchable, Object> watched = new LinkedHashMap<>();
 
@@ -66,10 +72,7 @@ final class DeathWatch {
             throw new IllegalArgumentException(
                     cell.path() + " can't watch itself, because it would have stopped before the message arrives");
         }
-        if (of(cell).watched.put(other, message) == null) {
-            other.addWatcher(cell);
-            Rollbacks.undo(cell, () -> forget(cell, other));
-        }
+        change(cell, other, message);
         if (!isChild(cell, other)) {
             Losses.started(cell, LossLog.Source.WATCH, message);
         }
@@ -94,19 +97,35 @@ final class DeathWatch {
         if (GeneratedRef.of(ref).target() instanceof Watchable target) {
             var other = incarnation(target);
             var watch = ifAny(cell);
-            var message = watch == null ? null : watch.watched.get(other);
-            if (message != null) {
-                Rollbacks.undo(cell, () -> resume(cell, other, message));
+            if (watch != null && watch.watched.containsKey(other)) {
+                change(cell, other, ENDING);
             }
-            forget(cell, other);
-            cancelStashed(cell, other);
+            cell.atEnd(Turn.Target.OTHER, () -> {
+                if (watch != null && watch.watched.get(other) == ENDING) {
+                    forget(cell, other);
+                }
+                cancelStashed(cell, other);
+            });
         }
     }
 
-    private static void resume(Cell cell, Watchable other, Object message) {
-        if (cell.isRunning() && of(cell).watched.put(other, message) == null) {
+    private static void change(Cell cell, Watchable other, Object message) {
+        var previous = put(cell, other, message);
+        cell.onRollback(Turn.Target.OTHER, () -> {
+            if (previous == null) {
+                forget(cell, other);
+            } else if (cell.isAlive()) {
+                put(cell, other, previous);
+            }
+        });
+    }
+
+    private static @Nullable Object put(Cell cell, Watchable other, Object message) {
+        var previous = of(cell).watched.put(other, message);
+        if (previous == null) {
             other.addWatcher(cell);
         }
+        return previous;
     }
 
     private static void cancelStashed(Cell cell, Watchable other) {
@@ -129,7 +148,7 @@ final class DeathWatch {
 
                 @Override
                 public void refuse(String reason, Throwable cause) {
-                    notice.restore(cell); // the state that no longer needed it has been rolled back
+                    notice.restore(); // the state that no longer needed it has been rolled back
                 }
             });
         }
@@ -138,8 +157,7 @@ final class DeathWatch {
 
     /** Resolves a path to its cell, since the path would also equal the next incarnation, which needs a new watch. */
     private static Watchable incarnation(Watchable target) {
-        var cell = target instanceof PathTarget path ? path.cell() : null;
-        return cell == null ? target : cell;
+        return target instanceof HostedPath path && path.resolve() instanceof Cell cell ? cell : target;
     }
 
     static void forget(Cell cell, Watchable other) {
@@ -157,29 +175,10 @@ final class DeathWatch {
         var watch = ifAny(cell);
         var message = watch == null ? null : watch.watched.get(other);
         if (message != null) {
-            var notice = new Notice(other, message);
+            var notice = new Notice(cell, other, message);
             of(cell).queued.put(other, notice);
             cell.environment().enqueueInOrder(cell, notice, false);
         }
-    }
-
-    /** Ends the watch and returns whether to handle the notice, which is not so if the actor has been unwatched. */
-    static boolean consume(Cell cell, Notice notice) {
-        if (notice.wasStashed) {
-            return true;
-        }
-        of(cell).queued.remove(notice.stopped);
-        var message = of(cell).watched.remove(notice.stopped);
-        if (message != null) {
-            notice.message = message;
-            notice.observed = cell.observe(MessageInfo.Kind.NOTICE, message);
-        }
-        return message != null;
-    }
-
-    static void markStashed(Cell cell, Notice notice) {
-        notice.wasStashed = true;
-        of(cell).hasStashedNotice = true;
     }
 
     // ---- being watched
@@ -231,7 +230,8 @@ final class DeathWatch {
     }
 
     /** The mailbox entry that notifies a watcher of a stop. It ignores the mailbox's bound. */
-    static final class Notice extends Envelope {
+    static final class Notice extends Envelope implements Input {
+        private final Cell cell;
         private final Watchable stopped;
         private Object message;
         private @Nullable ObservedMessage observed;
@@ -239,7 +239,8 @@ final class DeathWatch {
         private boolean isCanceled;
         private boolean isUnwatched;
 
-        private Notice(Watchable stopped, Object message) {
+        private Notice(Cell cell, Watchable stopped, Object message) {
+            this.cell = cell;
             this.stopped = stopped;
             this.message = message;
         }
@@ -249,9 +250,31 @@ final class DeathWatch {
             return message;
         }
 
-        @Nullable
-        ObservedMessage observed() {
+        @Override
+        public @Nullable ObservedMessage observed() {
             return observed;
+        }
+
+        /** Ends the watch. The notice is not handled if the actor has been unwatched. */
+        @Override
+        public boolean admit() {
+            if (wasStashed) {
+                return true;
+            }
+            of(cell).queued.remove(stopped);
+            var latest = of(cell).watched.remove(stopped);
+            if (latest != null) {
+                message = latest;
+                observed = cell.observe(MessageInfo.Kind.NOTICE, latest);
+            }
+            return latest != null;
+        }
+
+        @Override
+        public Object stash(Object element) {
+            wasStashed = true;
+            of(cell).hasStashedNotice = true;
+            return this;
         }
 
         /** Whether its watch has ended while it was in the mailbox. */
@@ -263,7 +286,7 @@ final class DeathWatch {
             return wasStashed;
         }
 
-        private void restore(Cell cell) {
+        private void restore() {
             isCanceled = false;
             if (cell.ensureStash().elements().noneMatch(this::equals)) {
                 cell.ensureStash().addUnstashed(this);

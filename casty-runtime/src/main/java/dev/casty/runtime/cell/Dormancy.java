@@ -3,7 +3,6 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -58,11 +57,14 @@ final class Dormancy {
                 var persistence = cell.persistence();
                 if (persistence == null
                         || cell.isKeyed() && !persistence.isStored() && isWithdrawal(delivered)
-                        || CellEffects.of(cell, persistence).receive(delivered) != null) {
+                        || CellEffects.of(cell).receive(delivered) != null) {
                     reviveFor(cell, delivered);
                 }
             }
-            case RequestAttempt attempt when isRepetition(cell, attempt) -> {}
+            case Ask ask
+            when cell.persistence() != null
+                    && ask.tag() != null
+                    && CellEffects.of(cell).receiveRequest(ask) == null -> {}
             case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(cell, ask);
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
@@ -89,12 +91,6 @@ final class Dormancy {
     /** Timers, notices and continuations belong to the previous incarnation. */
     private static boolean isMessage(Object element) {
         return !(element instanceof Envelope) || element instanceof PendingAsk || element instanceof ObservedMessage;
-    }
-
-    /** Answers a {@code once} request that the tombstone remembers. */
-    private static boolean isRepetition(Cell cell, RequestAttempt attempt) {
-        var persistence = cell.persistence();
-        return persistence != null && CellEffects.of(cell, persistence).receive(attempt) == null;
     }
 
     private static void reviveFor(Cell cell, Object element) {

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.SpawnRules;
+import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.durable.transaction.Holds;
@@ -44,6 +45,10 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns what the deliveries and reminders of all actors share. Used by durable actors only. */
     SystemEffects effects();
+
+    default ReceiverLocator receivers() {
+        throw new UnsupportedOperationException("this environment does not support deliveries");
+    }
 
     /** Returns the event log, or null if the journal has none. */
     default @Nullable LogStore logStore() {
@@ -131,7 +136,7 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
         return null;
     }
 
-    /** Returns the target for the refs of a clustered actor. */
+    /** Returns the target of an actor's own ref. */
     default Target targetOf(Cell cell) {
         return cell;
     }

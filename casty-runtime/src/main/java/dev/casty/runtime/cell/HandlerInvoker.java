@@ -3,13 +3,13 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.SystemEvent;
-import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.TransientReceiver;
+import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
@@ -21,41 +21,43 @@ import dev.casty.runtime.actor.telemetry.MessageCounterTable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
-import dev.casty.runtime.actor.timer.TimerMessage;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.effects.RequestMessage;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.Handlers;
+import dev.casty.spi.LimitSettings;
 import dev.casty.spi.Outcome;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
+import dev.casty.spi.SagaRun;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the actor's handler for a mailbox element and acts on the outcome: it replies, commits the changes of a durable
- * actor, or reports the failure to the {@link Supervisor}.
+ * Calls the actor's handler for a mailbox element. A durable actor's handler runs in its {@link Turn}. For any other actor, this
+ * class replies, or reports the failure to the {@link Supervisor}.
  *
- * <p>The path from a turn to a handler must gain no further calls, or the JIT compiler stops inlining it.
+ * <p>The path from the mailbox to a handler must gain no further calls, or the JIT compiler stops inlining it.
  */
 final class HandlerInvoker {
     private static final String STOPPED = "the actor has stopped";
 
-    /** The outcome of a delivery or a reminder whose handler has refused it, and has been rolled back. */
-    private record RefusedEffect(Throwable refusal) {}
-
     private HandlerInvoker() {}
 
     /** Handles a message, and reports it to the listeners if it is observed. */
-    static void process(Cell cell, Object message, @Nullable Ask ask, int marks, @Nullable ObservedMessage observed) {
+    static void process(Cell cell, Object message, @Nullable Ask ask, @Nullable ObservedMessage observed) {
         if (observed == null) {
-            process(cell, message, ask, marks);
+            process(cell, message, ask);
             return;
         }
         var running = observed.begun();
         Throwable failure = null;
         try {
-            failure = process(cell, message, ask, marks);
+            failure = process(cell, message, ask);
         } catch (Throwable e) {
             failure = e;
             throw e;
@@ -64,41 +66,31 @@ final class HandlerInvoker {
         }
     }
 
-    /** Handles a message with the given initial {@link Marks}. Returns the handler's exception, or null. */
-    static @Nullable Throwable process(Cell cell, Object message, @Nullable Ask ask, int marks) {
-        if (marks != 0) {
-            cell.mark(marks);
-        }
-        Persistence persistence = null;
+    /** Handles a message. Returns the handler's exception, or null. */
+    static @Nullable Throwable process(Cell cell, Object message, @Nullable Ask ask) {
         if (cell.hasCold()) {
             var cold = cell.cold();
             recordActivity(cold);
-            persistence = cold.persistence;
+            if (cold.turn != null) {
+                var ending = cold.turn.run(cell.input());
+                cell.takeMarks();
+                return ending instanceof Ending.Failed failed ? failed.cause() : null;
+            }
         }
         Throwable thrown = null;
         try {
-            if (persistence == null) {
-                invoke(cell, message, ask);
-            } else {
-                persistence.begin();
-                var outcome = invoke(cell, message, ask);
-                if (cell.isMarked(Marks.EFFECT)) {
-                    commitEffect(cell, persistence, outcome);
-                } else {
-                    persistence.end(cell.instance());
-                }
-            }
+            invoke(cell, message, ask);
         } catch (Throwable e) {
             thrown = e;
         }
-        int finalMarks = cell.takeMarks();
-        if (thrown != null || (finalMarks & (Marks.STOPS | Marks.STALE)) != 0) {
-            failOrStop(cell, thrown, message, ask, finalMarks);
+        int marks = cell.takeMarks();
+        if (thrown != null || (marks & Marks.STOPS) != 0) {
+            failOrStop(cell, thrown, message, marks);
         }
         return thrown;
     }
 
-    static void recordActivity(ColdFields cold) {
+    private static void recordActivity(ColdFields cold) {
         if (cold.receiveTimeout != null) {
             cold.receiveTimeout.recordActivity();
         }
@@ -107,106 +99,127 @@ final class HandlerInvoker {
         }
     }
 
-    /** Calls the handler and replies with its result, but neither commits nor supervises. */
-    static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
+    /** Calls the handler of an actor that has no turns, and replies. The common endings need no {@link Ending}. */
+    private static void invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
         var handlers = cell.currentHandlers();
         int index = handlers.numberOf(message);
         Object outcome;
         try {
-            outcome = index < 0
+            outcome = index < 0 ? Outcome.UNHANDLED : handlers.handle(cell.receiver(), index, message, cell.context());
+        } catch (RuntimeException e) {
+            if (!isRefusal(cell, message, e)) {
+                throw e;
+            }
+            cell.input().complete(cell, refusal(cell, e));
+            return;
+        }
+        if (outcome == Outcome.ACKNOWLEDGED) {
+            if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
+                ask.answer(null);
+            }
+        } else if (outcome instanceof Outcome) {
+            cell.input().complete(cell, endingOf(cell, outcome, handlers, message));
+        } else if (ask != null && !cell.isMarked(Marks.STASHED)) {
+            ask.answer(outcome);
+        }
+    }
+
+    /** Implements {@link TurnHost#invoke}. A transaction's messages don't come from the mailbox. */
+    static Ending invoke(Cell cell, Turn turn, Input input) {
+        if (turn.isInTransaction()) {
+            cell.takeMarks();
+            cell.cold().element = input;
+            var counters = cell.environment().listeners().counterTable(Runner.current());
+            if (counters != null) {
+                count(input, cell.type(), counters, null);
+            }
+            warnIfBypassed(cell, Objects.requireNonNull(cell.current(), "message"));
+        }
+        var message = Objects.requireNonNull(cell.current(), "message");
+        var handlers = cell.currentHandlers();
+        try {
+            int index = handlers.numberOf(message);
+            var outcome = index < 0
                     ? invokeResult(cell, message)
                     : handlers.handle(cell.receiver(), index, message, cell.context());
-        } catch (RuntimeException e) {
-            return refuseOrRethrow(cell, message, e);
+            return endingOf(cell, outcome, handlers, message);
+        } catch (Throwable e) {
+            return isRefusal(cell, message, e) ? refusal(cell, e) : new Ending.Failed(e);
         }
-        if (cell.isMarked(Marks.REFUSED)) {
-            return refuseAfterReturn(cell, message);
-        } else if (outcome == Outcome.ACKNOWLEDGED) {
-            if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
-                Replier.answer(cell, ask, null);
-            }
-        } else if (!cell.isMarked(Marks.STASHED)) {
-            Replier.replyWithOutcome(cell, outcome, handlers, message, ask);
-        }
-        return outcome;
-    }
-
-    /** A stashed message will be handled again, and a result has no sender, so neither can be refused. */
-    private static Object refuseOrRethrow(Cell cell, Object message, RuntimeException thrown) {
-        if (!cell.type().isRefusal(thrown) || cell.isMarked(Marks.STASHED) || message instanceof CallResult) {
-            throw thrown;
-        }
-        return refuse(cell, message, thrown);
-    }
-
-    private static Object refuseAfterReturn(Cell cell, Object message) {
-        var cause = Objects.requireNonNull(cell.cold().refusal, "refusal");
-        cell.cold().refusal = null;
-        if (cell.isMarked(Marks.STASHED)) {
-            throw new IllegalStateException(
-                    cell.path() + " must not both stash and refuse " + Descriptions.name(message), cause);
-        }
-        return refuse(cell, message, cause);
-    }
-
-    private static Object refuse(Cell cell, Object message, Throwable thrown) {
-        cell.unmark(Marks.REFUSED);
-        Lifecycle.rollBackInPlace(cell, thrown);
-        var refusal = Replier.mark(cell, thrown);
-        if (cell.isMarked(Marks.EFFECT) && !(cell.element() instanceof RequestMessage)) {
-            return new RefusedEffect(refusal);
-        }
-        Replier.answerWithRefusal(cell, message, refusal);
-        return Outcome.ACKNOWLEDGED;
     }
 
     /** The result of a call goes to the actor itself, whatever its behavior. */
     private static Outcome invokeResult(Cell cell, Object message) throws Throwable {
-        return message instanceof CallResult result && CellSagas.handleResult(cell, result)
-                ? Outcome.ACKNOWLEDGED
-                : Outcome.UNHANDLED;
+        if (!(message instanceof CallResult result)) {
+            return Outcome.UNHANDLED;
+        } else if (cell.instance() instanceof SagaActor<?> saga) {
+            SagaRun.of(saga, cell.context()).answered(result.result());
+            return Outcome.ACKNOWLEDGED;
+        }
+        return result.passTo(cell.type(), cell.instance(), cell.context()) ? Outcome.ACKNOWLEDGED : Outcome.UNHANDLED;
     }
 
-    private static void failOrStop(
-            Cell cell, @Nullable Throwable thrown, Object message, @Nullable Ask ask, int marks) {
+    private static Ending endingOf(Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message) {
+        if (cell.isMarked(Marks.STASHED)) {
+            return Ending.STASHED;
+        } else if (!(outcome instanceof Outcome)) {
+            return new Ending.Replied(outcome);
+        } else if (outcome == Outcome.UNHANDLED) {
+            return unhandled(cell, handlers, message);
+        } else if (outcome == Outcome.LATER || cell.isMarked(Marks.ANSWERED)) {
+            return Ending.ANSWERED;
+        }
+        return outcome == Outcome.SILENT ? new Ending.Unanswered(handlers) : Ending.ACKNOWLEDGED;
+    }
+
+    private static Ending unhandled(Cell cell, Handlers<?> handlers, Object message) {
+        var event = new SystemEvent.Unhandled(cell.path(), message);
+        if (cell.input().way().isRetried()) {
+            cell.events().publishRepeated(event, cell.type().actorClass());
+        } else {
+            cell.publish(event);
+        }
+        return new Ending.Unhandled(cell.path() + " does not handle " + Descriptions.name(message) + " now: "
+                + handlers.name() + " has no @On method for it");
+    }
+
+    /** A stashed message will be handled again, and a result has no sender, so neither can be refused. */
+    private static boolean isRefusal(Cell cell, Object message, Throwable thrown) {
+        return thrown instanceof RuntimeException
+                && cell.type().isRefusal(thrown)
+                && !cell.isMarked(Marks.STASHED)
+                && !(message instanceof CallResult);
+    }
+
+    private static Ending refusal(Cell cell, Throwable thrown) {
+        cell.mark(Marks.ANSWERED);
+        return new Ending.Refused(Replier.mark(cell, thrown));
+    }
+
+    private static void failOrStop(Cell cell, @Nullable Throwable thrown, Object message, int marks) {
         try {
             if (thrown != null) {
-                handlerFailed(cell, thrown, message, ask, marks);
-            } else if ((marks & Marks.STALE) != 0) {
-                Supervisor.of(cell).replaceStaleInstance();
+                var input = cell.input();
+                input.ended(cell, new Ending.Failed(thrown));
+                cell.mark(marks & Marks.STASHED);
+                failed(cell, new ActorFailure(thrown, message, input.way().isRetried(), input.effectId()), false);
             }
         } finally {
             if ((marks & Marks.STOPS) != 0) {
-                cell.enterHook();
-                try {
-                    Lifecycle.stop(cell);
-                } finally {
-                    cell.leaveHook();
-                }
+                cell.inHook(() -> Lifecycle.stop(cell));
             }
         }
     }
 
-    private static void handlerFailed(Cell cell, Throwable thrown, Object message, @Nullable Ask ask, int marks) {
-        if ((marks & (Marks.STASHED | Marks.EFFECT)) == Marks.STASHED) {
-            cell.ensureStash().remove(stashEntry(cell, message, ask));
+    /** Implements {@link TurnHost#failed}. A message whose handler has failed doesn't stay in the stash. */
+    static void failed(Cell cell, ActorFailure failure, boolean isRolledBack) {
+        if (cell.isMarked(Marks.STASHED)) {
+            cell.ensureStash().remove(Objects.requireNonNull(cell.element(), "element"));
         }
-        Lifecycle.rollBack(cell, thrown);
-        if (ask != null) {
-            var text = cell.path() + " failed while handling " + Descriptions.name(message) + ": "
-                    + Descriptions.describe(thrown);
-            Replier.fail(cell, ask, () -> new ActorFailedException(text, thrown));
-        }
-        cell.enterHook();
-        try {
-            if (cell.element() instanceof EffectMessage effect) {
-                CellEffects.warnOfRepeatedAsk(cell, effect);
-                effect.failed(thrown);
-            }
-            boolean isRetried = (marks & Marks.EFFECT) != 0 || ask instanceof DeliveredMessage;
-            Supervisor.of(cell).fail(new ActorFailure(thrown, message, isRetried));
-        } finally {
-            cell.leaveHook();
+        if (isRolledBack) {
+            Supervisor.of(cell).report(failure, false);
+        } else {
+            cell.inHook(() -> Supervisor.of(cell).fail(failure));
         }
     }
 
@@ -214,52 +227,51 @@ final class HandlerInvoker {
 
     static void stashCurrent(Cell cell) {
         var message = cell.currentMessage("stash");
-        CellTransaction.forbid(cell, "stash its message");
+        cell.requireNoTransaction("stash its message");
         if (cell.isMarked(Marks.STASHED)) {
             throw new IllegalStateException(cell.path() + " has already stashed " + Descriptions.name(message));
+        }
+        var turn = cell.reversibleTurn();
+        if (turn != null) {
+            turn.actNow(); // an earlier unstash must not include this message
         }
         var stash = cell.ensureStash();
         if (stash.isFull()) {
             throw new IllegalStateException(cell.path() + " can't stash " + Descriptions.name(message) + ": "
                     + cell.plan().stashCapacity() + " messages are stashed, which is its spec's stashCapacity");
         }
-        if (cell.element() instanceof EffectMessage effect) {
-            boolean isRestashed = cell.cold().wasStashed && effect.hasBeenStashed();
-            stash.add(effect.stash().markedAsStashed(), isRestashed);
-        } else {
-            stash.add(stashEntry(cell, message, cell.currentAsk()), cell.cold().wasStashed);
-        }
+        var input = cell.input();
+        boolean isRestashed = cell.cold().wasStashed && input.hasPlaceInStash();
+        stash.add(input.stash(Objects.requireNonNull(cell.element(), "element")), isRestashed);
         cell.mark(Marks.STASHED);
     }
 
-    private static Object stashEntry(Cell cell, Object message, @Nullable Ask ask) {
-        if (ask != null) {
-            ask.markStashed();
-            return ask;
-        }
-        var element = cell.element();
-        if (element instanceof DeathWatch.Notice notice) {
-            DeathWatch.markStashed(cell, notice);
-            return notice;
-        }
-        if (element instanceof TimerMessage firing) {
-            firing.markStashed();
-            return firing;
-        }
-        return element instanceof ObservedMessage ? element : message;
-    }
+    // ---- deliveries, requests and the runtime's own envelopes
 
-    // ---- deliveries, replies and reminders
+    /** Handles a delivery for a handler with a {@code @Limit}. It needs a permit unless it can do no work. */
+    static void handleLimited(Cell cell, DeliveredMessage delivered, LimitSettings limit) {
+        var limits = cell.environment().limits();
+        if (delivered.isDone()) {
+            limits.withdraw(limit, delivered);
+        } else if (!delivered.mayReachHandler()
+                || cell.instance() instanceof SagaActor<?> saga
+                        && CellEffects.interpreter(cell, saga).isObsolete(delivered.message())) {
+            limits.withdraw(limit, delivered);
+            handleDelivery(cell, delivered);
+        } else if (cell.hasDurableState()
+                && delivered.tag() == null
+                && CellEffects.of(cell).receive(delivered) == null) {
+            limits.withdraw(limit, delivered); // a duplicate or out of order, and answered as such
+        } else {
+            limits.run(limit, delivered, () -> handleDelivery(cell, delivered));
+        }
+    }
 
     /** Handles a reliable delivery, unless it is a duplicate or out of order. */
     static void handleDelivery(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
-        var persistence = cell.plan().durable() ? cell.persistence() : null;
-        if (persistence != null) {
-            var effect = CellEffects.of(cell, persistence).receive(delivered);
-            if (effect != null) {
-                handleEffect(cell, effect);
-            }
+        if (cell.hasDurableState()) {
+            handleInput(cell, CellEffects.of(cell).receive(delivered));
             return;
         }
         var cold = cell.cold();
@@ -267,78 +279,75 @@ final class HandlerInvoker {
             cold.transientReceiver = new TransientReceiver();
         }
         if (cold.transientReceiver.accepts(delivered)) {
-            process(cell, delivered.message(), delivered, 0, delivered.observed());
+            process(cell, delivered.message(), delivered, delivered.observed());
         }
     }
 
     /** Handles a {@code once} request, unless it is a repetition. A fake in a test handles every attempt. */
     static void handleRequest(Cell cell, RequestAttempt attempt) {
-        var persistence = cell.plan().durable() ? cell.persistence() : null;
-        if (persistence != null) {
-            var effect = CellEffects.of(cell, persistence).receive(attempt);
-            if (effect != null) {
-                handleEffect(cell, effect);
-            }
+        if (cell.hasDurableState()) {
+            handleInput(cell, CellEffects.of(cell).receiveRequest(attempt));
         } else if (cell.type().standsFor() != cell.type()) {
-            process(cell, attempt.message(), attempt, 0, attempt.observed());
+            process(cell, attempt.message(), attempt, attempt.observed());
         } else {
             var text = cell.path() + " must be durable to handle a once request, but was spawned with durable(false)";
             attempt.fail(() -> new ActorFailedException(text, new IllegalStateException(text)));
         }
     }
 
-    static void handleEffect(Cell cell, EffectMessage effect) {
-        if (!skipIfCanceled(cell, effect) && effect.begin()) {
-            cell.cold().element = effect;
-            process(cell, effect.message(), null, Marks.EFFECT, CellSagas.observedOf(cell, effect));
+    /** Handles an effect, a timer's message or the notice of a watch, unless it is null or has been canceled. */
+    private static void handleInput(Cell cell, @Nullable Input input) {
+        if (input instanceof Envelope envelope && envelope.discardIfCanceled()) {
+            cell.ensureStash().replaceCanceled();
+        } else if (input instanceof Envelope envelope && input.admit()) {
+            cell.cold().element = input;
+            var observed = input.observed();
+            // A saga stays in the trace of its start, also after a wait or a crash.
+            if (observed != null
+                    && input.way().isRetried()
+                    && cell.instance() instanceof SagaActor<?> saga
+                    && saga.sagaProgress() instanceof SagaProgress progress) {
+                observed = observed.inTrace(progress.origin().trace());
+            }
+            process(cell, envelope.message(), null, observed);
         }
     }
 
-    /** Commits the handler's change together with the fact that the effect is handled. */
-    private static void commitEffect(Cell cell, Persistence persistence, @Nullable Object outcome) {
-        var effect = (EffectMessage) Objects.requireNonNull(cell.element(), "element");
-        if (outcome == Outcome.UNHANDLED) {
-            persistence.state().parts().rollBack();
-            persistence.end(cell.instance());
-            var text = Replier.unhandledText(cell, cell.currentHandlers(), effect.message());
-            effect.failed(new UnhandledMessageException(text));
-            return;
+    /** Reports a message that reaches a handler with a {@code @Limit} without waiting for a permit. */
+    static void warnIfBypassed(Cell cell, Object element) {
+        if (!cell.type().limits().isEmpty()) {
+            cell.environment().limits().warnIfBypassed(cell.type(), cell, element);
         }
-        if (outcome instanceof RefusedEffect(var refusal)) {
-            persistence.end(cell.instance());
-            effect.refused(refusal);
-            return;
-        }
-        if (outcome == Outcome.SILENT && effect instanceof RequestMessage request) {
-            request.leftUnanswered();
-        }
-        if (!cell.isMarked(Marks.STASHED)) {
-            effect.complete(outcome instanceof Outcome ? null : outcome);
-        }
-        persistence.end(cell.instance());
-        effect.afterCommit();
     }
 
-    // ---- the runtime's own envelopes
-
-    /** Answers a {@link RuntimeRequest}. */
+    /** Answers a {@link RuntimeRequest}. A transaction's hold returns when that has ended. */
     static void answer(Cell cell, Ask ask) {
-        if (ask.message() instanceof HoldRequest request) {
-            CellTransaction.hold(cell, ask, request);
-        } else {
+        if (!(ask.message() instanceof HoldRequest request)) {
             CellEffects.answerEventRequest(cell, ask);
+        } else if (cell.hasDurableState()) {
+            recordActivity(cell.cold());
+            try {
+                cell.environment().holds().serve(cell.turn(), () -> CellEffects.of(cell), ask, request);
+            } finally {
+                cell.takeMarks();
+            }
+        } else {
+            ask.fail(new IllegalStateException(cell.path() + " must be durable to take part in a transaction"));
         }
     }
 
     static void handleContinuation(Cell cell, Continuation<?, ?> continuation) {
-        if (continuation.hasOutlivedActor()) {
-            reject(cell, continuation);
+        var cold = cell.coldIfAny();
+        if (continuation.activation != cold && cell.isKeyed()) {
+            reject(cell, continuation); // it belongs to an earlier incarnation
             return;
         }
         if (cell.isReplaceable()) {
             cell.cold().continuations--;
         }
-        if (continuation.isSuperseded()) {
+        if (continuation.activation instanceof ColdFields own
+                && own.outdatedInstances != continuation.outdatedInstances) {
+            // The other process may have resumed the work, as it would after a crash.
             cell.deadLetter(
                     continuation.message(), "another instance has changed the actor since it called pipeToSelf");
             return;
@@ -351,7 +360,7 @@ final class HandlerInvoker {
         Throwable failure = null;
         cell.enterHook();
         try {
-            Lifecycle.runAndCommit(cell, cell.instance(), continuation::runInTurn);
+            Lifecycle.run(cell, () -> runCallback(cell, continuation));
         } catch (Throwable e) {
             failure = e;
             Supervisor.fail(cell, e);
@@ -364,27 +373,34 @@ final class HandlerInvoker {
         Revalidation.afterContinuation(cell);
     }
 
-    /** Handles a timer, a death watch notice, a barrier or a state merge. Cancelled ones are skipped. */
+    /** If the actor has restarted, the callback still refers to the previous instance's fields. */
+    private static void runCallback(Cell cell, Continuation<?, ?> continuation) {
+        var creator = continuation.creator;
+        if (creator == null || creator.instance() == cell.instance() || !cell.hasDurableState()) {
+            continuation.run(cell.ref());
+            return;
+        }
+        var guard = cell.turn().persistence().staleInstanceGuard();
+        var before = cell.behaviorStack();
+        var lostChange = guard.run(creator, () -> continuation.run(cell.ref()));
+        if (lostChange == null) {
+            cell.behaviorStack(BehaviorStack.rebind(
+                    cell.behaviorStack(), before, behavior -> guard.recreate(behavior, cell.instance())));
+        } else {
+            // Not a failure: the current instance is intact, and a restart would make its continuations stale too.
+            cell.turn().discard(lostChange);
+            cell.behaviorStack(before);
+            cell.publish(new SystemEvent.HookFailed(cell.path(), "ctx.pipeToSelf", lostChange));
+        }
+    }
+
+    /** Handles any other envelope. Canceled ones are skipped. */
     static void handleInternal(Cell cell, Envelope envelope) {
         switch (envelope) {
+            case Input input -> handleInput(cell, input);
             case StateMergeRequest versions -> Lifecycle.mergeState(cell, versions);
             case Barrier barrier -> barrier.reach();
-            case DeathWatch.Notice notice -> {
-                if (!skipIfCanceled(cell, notice) && DeathWatch.consume(cell, notice)) {
-                    cell.cold().element = notice;
-                    process(cell, notice.message(), null, 0, notice.observed());
-                }
-            }
-            case TimerMessage stashed -> {
-                if (!skipIfCanceled(cell, stashed)) {
-                    handleTimer(cell, stashed);
-                }
-            }
-            case Timer timer -> {
-                if (timer.consume()) {
-                    handleTimer(cell, timer.firing());
-                }
-            }
+            case Timer timer -> handleInput(cell, timer.consume() ? timer.firing() : null);
             case ReceiveTimeout timeout -> {
                 if (!timeout.consume()) {
                     return;
@@ -393,24 +409,11 @@ final class HandlerInvoker {
                 if (message instanceof SystemMessage.Passivate passivate) {
                     cell.tellSystem(passivate); // must wait until the timeout itself has left the mailbox
                 } else {
-                    handleTimer(cell, timeout.firing(cell.observe(MessageInfo.Kind.TIMER, message)));
+                    handleInput(cell, timeout.firing(cell.observe(MessageInfo.Kind.TIMER, message)));
                 }
             }
             default -> throw new AssertionError(envelope);
         }
-    }
-
-    private static boolean skipIfCanceled(Cell cell, Envelope envelope) {
-        boolean isCanceled = envelope.discardIfCanceled();
-        if (isCanceled) {
-            cell.ensureStash().replaceCanceled();
-        }
-        return isCanceled;
-    }
-
-    private static void handleTimer(Cell cell, TimerMessage timer) {
-        cell.cold().element = timer;
-        process(cell, timer.message(), null, 0, timer.observed());
     }
 
     /**
@@ -500,15 +503,8 @@ final class HandlerInvoker {
 
         static final int ANSWERED = 1 << 1;
         static final int STASHED = 1 << 2;
-        /** The element is a delivery, a reply or a reminder of a durable actor. */
-        static final int EFFECT = 1 << 3;
         /** The actor stops when the handler returns. */
-        static final int STOPS = 1 << 4;
-        /** The instance is replaced when the handler returns, because a rollback may have left derived state stale. */
-        static final int STALE = 1 << 5;
-
-        /** The handler has called {@code ctx.refuse}, and is rolled back when it returns. */
-        static final int REFUSED = 1 << 6;
+        static final int STOPS = 1 << 3;
 
         private Marks() {}
     }

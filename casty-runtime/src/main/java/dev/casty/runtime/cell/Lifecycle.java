@@ -7,16 +7,13 @@ import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.supervision.CellState;
-import dev.casty.runtime.actor.timer.TimerMessage;
-import dev.casty.runtime.cell.HandlerInvoker.Marks;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.effects.RequestMessage;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
-import dev.casty.spi.Restored;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.spi.StateType;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lifecycle {
     private Lifecycle() {}
-
-    /** A call into user code. */
-    @FunctionalInterface
-    interface Hook {
-        void run() throws Throwable;
-    }
 
     // ---- starting
 
@@ -46,7 +37,9 @@ final class Lifecycle {
         var journal = state == null ? null : environment.journal(cell.path());
         if (state != null && journal != null) {
             var requests = cell.plan().durable() ? environment.requestStore() : null;
-            cell.cold().persistence = new Persistence(cell, journal, state, environment.dispatcher(), requests);
+            var persistence = new Persistence(cell, journal, state, environment.dispatcher(), requests);
+            cell.cold().turn = new Turn(cell, persistence);
+            cell.cold().persistence = persistence;
         }
     }
 
@@ -82,8 +75,10 @@ final class Lifecycle {
             recover(cell, instance);
             // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
             cell.instance(instance);
-            CellLimits.watch(cell);
-            runAndCommit(cell, instance, () -> {
+            if (!cell.type().limits().isEmpty()) {
+                var unused = cell.cold(); // only a cell with cold fields checks whether a message bypasses a limit
+            }
+            run(cell, () -> {
                 if (restart == null) {
                     cell.type().start(instance, cell.context());
                 } else {
@@ -122,16 +117,35 @@ final class Lifecycle {
     private static void recover(Cell cell, Object instance) {
         var persistence = cell.persistence();
         if (persistence != null) {
-            restoreBehaviors(cell, persistence.recover(instance));
+            cell.turn().recover(instance);
             StoredSpecs.update(cell, persistence);
             Residency.recovered(cell, persistence);
         }
     }
 
-    private static void restoreBehaviors(Cell cell, List<Restored<?>> stack) {
-        cell.behaviorStack(null);
-        for (var each : stack) {
-            cell.behaviorStack(BehaviorStack.push(each.behavior(), each.handlers(), cell.behaviorStack()));
+    /** Implements {@link TurnHost#reload}. The stored effects start again as after a restart, but the instance's work continues. */
+    static void reload(Cell cell, Throwable cause) {
+        try {
+            var instance = cell.instance();
+            var persistence = cell.turn().persistence();
+            CellEffects.close(cell, false);
+            if (!persistence.resetFields(instance, () -> create(cell))) {
+                cell.replaceInstance(cause);
+                return;
+            }
+            cell.ensureStash()
+                    .removeIf(each -> each instanceof Input input
+                            && input.endsWithInstance()
+                            && input.way().isRetried());
+            cell.cold().leavesTombstone = false;
+            var behaviors = cell.behaviorStack();
+            recover(cell, instance);
+            if (persistence.state().hasBehaviors(BehaviorStack.list(behaviors))) {
+                cell.behaviorStack(behaviors); // a callback may refer to them
+            }
+            CellEffects.start(cell);
+        } catch (Throwable e) {
+            Supervisor.fail(cell, e);
         }
     }
 
@@ -140,36 +154,25 @@ final class Lifecycle {
         var persistence = cell.persistence();
         var lost = persistence == null ? null : persistence.ownership().lost();
         if (lost != null) {
-            cell.enterHook();
-            Supervisor.fail(cell, lost);
-            cell.leaveHook();
+            cell.inHook(() -> Supervisor.fail(cell, lost));
         }
     }
 
     // ---- running user code
 
-    /** Runs user code and, if the actor is durable, commits the changes that it makes to the instance. */
-    static void runAndCommit(Cell cell, Object instance, Hook body) throws Throwable {
-        var persistence = cell.persistence();
-        if (persistence == null) {
+    /** Runs a hook or a callback, as a turn if the actor is durable. */
+    static void run(Cell cell, Turn.Hook body) throws Throwable {
+        if (cell.persistence() == null) {
             body.run();
         } else {
-            persistence.begin();
-            body.run();
-            persistence.end(instance);
+            cell.turn().run(body);
         }
     }
 
     /** Runs a hook whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
-    static void runHook(Cell cell, String hook, Object instance, Hook body) {
+    static void runHook(Cell cell, String hook, Turn.Hook body) {
         try {
-            runAndCommit(cell, instance, () -> {
-                body.run();
-                var persistence = cell.persistence();
-                if (persistence != null) {
-                    persistence.discardIfRolledBack(cell.type().hasLosslessDefaults());
-                }
-            });
+            run(cell, body);
         } catch (Throwable e) {
             rollBack(cell, e);
             cell.publish(new SystemEvent.HookFailed(cell.path(), hook, e));
@@ -181,36 +184,8 @@ final class Lifecycle {
 
     /** Discards the changes and effects of a failed handler or hook, if the actor is durable. */
     static void rollBack(Cell cell, Throwable cause) {
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            persistence.fail(cause);
-        }
-    }
-
-    /**
-     * Rolls back the changes, the effects and the reply of the running handler, which may then continue on the same
-     * instance. Does nothing if the actor is not durable, because it has no committed state to return to.
-     *
-     * <p>The rollback creates new objects for the changed fields, and touches nothing that was derived from the old
-     * ones, such as an index in a transient field. An instance that may hold such state is replaced after the handler.
-     *
-     * @throws dev.casty.StateException if the fields can't be restored, in which case the handler must fail
-     */
-    static void rollBackInPlace(Cell cell, Throwable refusal) {
-        var persistence = cell.plan().durable() ? cell.persistence() : null;
-        if (persistence == null) {
-            return;
-        }
-        var ask = cell.currentAsk();
-        boolean needsRestart = Rollbacks.needRestart(cell);
-        boolean hadChanged = persistence.rollBackInPlace(
-                refusal, effect -> ask != null && ask.isAnsweredBy(effect), stack -> restoreBehaviors(cell, stack));
-        if (needsRestart || hadChanged && cell.type().mayHoldDerivedState()) {
-            Supervisor.of(cell).markStale(refusal);
-        }
-        cell.unmark(Marks.ANSWERED);
-        if (cell.element() instanceof RequestMessage request) {
-            request.rolledBack();
+        if (cell.persistence() != null) {
+            cell.turn().fail(cause);
         }
     }
 
@@ -219,7 +194,7 @@ final class Lifecycle {
         cell.enterHook();
         try {
             var instance = cell.instance();
-            runAndCommit(cell, instance, () -> {
+            run(cell, () -> {
                 boolean isMerged =
                         versions.run(instance, restore(cell, versions.base()), restore(cell, versions.theirs()));
                 var persistence = cell.persistence();
@@ -300,15 +275,10 @@ final class Lifecycle {
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }
             if (instance != null) {
-                var persistence = cell.persistence();
-                if (persistence != null) {
-                    persistence.beforeStopHook(hadEffects);
-                }
-                runHook(cell, "@OnStop", instance, () -> cell.type().stop(instance, cell.context()));
+                runStopHook(cell, instance, hadEffects);
             }
             if (hadEffects) {
-                // Commits the last delivery confirmations.
-                Objects.requireNonNull(cell.persistence(), "persistence").commit(null, null);
+                cell.turn().commit(null, List.of()); // the last delivery confirmations
             }
         } finally {
             cell.instance(null); // so that the hook runs only once if a passivating actor is also stopped
@@ -318,6 +288,20 @@ final class Lifecycle {
             } else {
                 persistence.setAwaitedByStop(true);
             }
+        }
+    }
+
+    private static void runStopHook(Cell cell, Object instance, boolean hadEffects) {
+        var persistence = cell.persistence();
+        if (hadEffects && persistence != null && persistence.isTombstone()) {
+            cell.turn()
+                    .commit(
+                            null,
+                            List.of()); // outcomes that were written with the hook's change would begin an incarnation
+        }
+        runHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
+        if (persistence != null) {
+            cell.turn().afterStopHook(cell.is(CellState.PASSIVATING) && cell.cold().forwarding == null);
         }
     }
 
@@ -401,7 +385,7 @@ final class Lifecycle {
         }
         if (cold.stash != null) {
             // Timers end with their instance, and the next instance gets its effects from the state.
-            cold.stash.removeIf(each -> each instanceof TimerMessage || each instanceof EffectMessage);
+            cold.stash.removeIf(each -> each instanceof Input input && input.endsWithInstance());
             cold.stash.unstashAll();
         }
         if (cold.effects != null) {
@@ -410,7 +394,7 @@ final class Lifecycle {
         if (cold.transientReceiver != null) {
             cold.transientReceiver.instanceEnded();
         }
-        if (cold.timers != null && cell.type().hasLosslessDefaults()) {
+        if (cold.timers != null && Policy.of(cell.type()).keepsDueTimes()) {
             cold.timers.interruptAll();
         } else if (cold.timers != null) {
             cold.timers.cancelAll();

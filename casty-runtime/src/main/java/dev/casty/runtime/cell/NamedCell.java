@@ -14,6 +14,7 @@ import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.cell.spawn.WritableFactory;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
@@ -146,7 +147,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     }
 
     /** Whether the name is a full path, such as {@code quorum-3:/cart}. Only the system's host assigns such names. */
-    final boolean isClustered() {
+    public final boolean isClustered() {
         var known = name;
         return known != null && known.indexOf('/') >= 0;
     }
@@ -203,6 +204,24 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     final @Nullable Persistence persistence() {
         var fields = cold;
         return fields == null ? null : fields.persistence;
+    }
+
+    /** Whether the actor is durable and has a journal. One that only records its ownership there is not. */
+    final boolean hasDurableState() {
+        return plan.durable() && persistence() != null;
+    }
+
+    /** The actor must have a {@link #persistence}. */
+    final Turn turn() {
+        return Objects.requireNonNull(cold().turn, "turn");
+    }
+
+    /** See {@link dev.casty.runtime.durable.DeferredEffects#requireNoTransaction}. */
+    final void requireNoTransaction(String action) {
+        var persistence = persistence();
+        if (persistence != null) {
+            persistence.effects().requireNoTransaction(action);
+        }
     }
 
     final @Nullable Stash stashIfAny() {
@@ -269,13 +288,8 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     @Override
     public final void beforeBlocking() {
-        var persistence = persistence();
-        if (persistence != null) {
-            if (isHolding() && persistence.discardsEffects(type().hasLosslessDefaults())) {
-                throw new IllegalStateException(
-                        path() + " must not ask another actor in a hook that sees fields which were rolled back");
-            }
-            persistence.effects().beforeBlocking();
+        if (persistence() != null) {
+            turn().beforeBlocking();
         }
     }
 
@@ -301,6 +315,15 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
             hold(effect);
         } else if (holder != null) {
             holder.hold(new RelayedEffect(this, effect));
+        } else {
+            afterOwnCommit(effect);
+        }
+    }
+
+    /** Implements {@link Receiver#afterCommit}. */
+    public final void afterCommit(DeferredEffect effect) {
+        if (isHolding()) {
+            hold(effect);
         } else {
             afterOwnCommit(effect);
         }

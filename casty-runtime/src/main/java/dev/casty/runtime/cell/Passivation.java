@@ -149,7 +149,6 @@ final class Passivation {
         if (hasState || isReferenced) {
             persistence.state().parts().activationRecord().writeSoon();
         }
-        persistence.beforePassivation();
     }
 
     /** Completes the passivation at the end of a turn, after the last changes have been committed. */

@@ -17,6 +17,7 @@ import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.OnceKey;
+import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,14 @@ public final class PathTarget implements HostedPath {
         return new PathTarget(environment, null, type, List.of(name), true);
     }
 
-    static boolean isKey(Environment environment, String path, ActorType<?, ?> type) {
+    /** Returns the target of a keyed class's own ref, which outlasts the cell if its name is a key. */
+    public static Target ofOwnRef(Cell cell) {
+        return cell.isNamed() && isKey(cell.environment(), cell.path(), cell.type())
+                ? ofKey(cell.environment(), cell.name(), cell.type())
+                : cell;
+    }
+
+    private static boolean isKey(Environment environment, String path, ActorType<?, ?> type) {
         return type.key() != null
                 && environment.activatesKeys()
                 && path.startsWith("/")
@@ -277,13 +285,6 @@ public final class PathTarget implements HostedPath {
         }
     }
 
-    boolean isChildOf(Cell parent) {
-        var prefix = parent.path() + "/";
-        return environment == parent.environment()
-                && path().startsWith(prefix)
-                && path().indexOf('/', prefix.length()) < 0;
-    }
-
     @Override
     public @Nullable Cell resolve() {
         var cell = cell();
@@ -338,7 +339,7 @@ public final class PathTarget implements HostedPath {
     }
 
     /** Whether the cell has this path, even if it has stopped. */
-    boolean leadsTo(Cell cell) {
+    private boolean leadsTo(Cell cell) {
         return environment == cell.environment()
                 && type == cell.type().standsFor()
                 && cell.hasLastingPath()

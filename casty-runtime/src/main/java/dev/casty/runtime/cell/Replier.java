@@ -1,24 +1,18 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.NoReplyException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
-import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
-import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
-import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.saga.GetResult;
-import dev.casty.spi.Handlers;
-import dev.casty.spi.Outcome;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,106 +21,35 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends an actor's replies to its askers, either immediately or after the handler has returned. A durable actor's
- * replies are held back until its changes are committed.
+ * Implements the replies that a handler gives other than by returning them: through its context, a {@code ReplyTo} or a stage.
  */
 final class Replier {
     private Replier() {}
-
-    /** Replies with a handler's result, or fails the ask if there is no handler or no reply. */
-    static void replyWithOutcome(
-            Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message, @Nullable Ask ask) {
-        // Error texts are built here, because the asker's thread, which creates the exception, must not read the actor.
-        if (outcome == Outcome.UNHANDLED) {
-            var event = new SystemEvent.Unhandled(cell.path(), message);
-            if (ask instanceof DeliveredMessage || cell.isMarked(Marks.EFFECT)) {
-                cell.environment().eventBus().publishRepeated(event, cell.type().actorClass());
-            } else {
-                cell.publish(event);
-            }
-            if (ask != null) {
-                failUnhandled(cell, ask, unhandledText(cell, handlers, message));
-            }
-        } else if (outcome == Outcome.SILENT) {
-            if (ask != null && !cell.isMarked(Marks.ANSWERED)) {
-                failUnanswered(cell, ask, handlers, message);
-            }
-        } else if (outcome != Outcome.LATER && ask != null) {
-            answer(cell, ask, outcome);
-        }
-    }
-
-    /** Fails an ask that had no handler, or whose handler didn't reply. */
-    static void failWithoutReply(Cell cell, Object outcome, Ask ask) {
-        if (outcome == Outcome.UNHANDLED) {
-            failUnhandled(cell, ask, unhandledText(cell, cell.currentHandlers(), ask.message()));
-        } else {
-            failUnanswered(cell, ask, cell.currentHandlers(), ask.message());
-        }
-    }
-
-    static void answer(Cell cell, Ask ask, @Nullable Object reply) {
-        if (cell.isHolding()) {
-            cell.hold(ask.replyEffect(reply));
-        } else {
-            ask.answer(reply);
-        }
-    }
-
-    static void fail(Cell cell, Ask ask, AskFailure failure) {
-        if (cell.persistence() == null) {
-            ask.fail(failure);
-        } else {
-            cell.whenDurable(HeldReply.failure(ask, failure));
-        }
-    }
-
-    private static void failUnhandled(Cell cell, Ask ask, String text) {
-        fail(cell, ask, () -> new UnhandledMessageException(text, false));
-    }
-
-    static String unhandledText(Cell cell, Handlers<?> handlers, Object message) {
-        return cell.path() + " does not handle " + Descriptions.name(message) + " now: " + handlers.name()
-                + " has no @On method for it";
-    }
-
-    private static void failUnanswered(Cell cell, Ask ask, Handlers<?> handlers, Object message) {
-        int index = handlers.numberOf(message);
-        var text = cell.path() + " did not answer " + Descriptions.name(message) + ": " + handlers.name() + "."
-                + handlers.handlerOf(index)
-                + " is void, so it must call ctx.reply(...) or ctx.refuse(...) for a message whose reply type is "
-                + cell.type().messages().replyOf(index).getSimpleName();
-        fail(cell, ask, () -> new NoReplyException(text));
-    }
 
     // ---- ctx.reply and ctx.refuse
 
     static void reply(Cell cell, @Nullable Object reply) {
         checkReplyType(cell, unansweredMessage(cell, "reply"), reply);
         cell.mark(Marks.ANSWERED);
-        var ask = cell.currentAsk();
-        if (ask != null) {
-            answer(cell, ask, reply);
-        } else if (cell.element() instanceof RequestMessage request) {
-            request.reply(reply);
-        }
+        cell.input().replyWith(cell, reply);
     }
 
     static void refuse(Cell cell, Throwable cause) {
-        var message = unansweredMessage(cell, "refuse");
+        unansweredMessage(cell, "refuse");
         if (!refusesAtEnd(cell, cause)) {
-            answerWithRefusal(cell, message, mark(cell, cause));
+            cell.mark(Marks.ANSWERED);
+            cell.input().refuseWith(cell, mark(cell, cause));
         }
     }
 
     /** Marks the running handler for a rollback and a refusal. Returns false if that does not apply to it. */
     private static boolean refusesAtEnd(Cell cell, Throwable cause) {
-        boolean refuses = cell.type().hasLosslessDefaults()
-                && cell.plan().durable()
+        boolean refuses = Policy.of(cell.type()).rollsBackEveryRefusal()
+                && cell.hasDurableState()
                 && !cell.isMarked(Marks.ANSWERED | Marks.IN_HOOK);
         if (refuses) {
-            cell.cold().refusal = DeclaredRefusal.unwrap(cause);
-            cell.mark(Marks.ANSWERED | Marks.REFUSED);
+            cell.turn().refuseAtEnd(DeclaredRefusal.unwrap(cause));
+            cell.mark(Marks.ANSWERED);
         }
         return refuses;
     }
@@ -143,31 +66,8 @@ final class Replier {
         return Refusals.mark(cell.type(), cause, cell.environment().eventBus());
     }
 
-    /** Refuses the current message with an exception that has been {@linkplain #mark marked}. */
-    static void answerWithRefusal(Cell cell, Object message, Throwable cause) {
-        cell.mark(Marks.ANSWERED);
-        var ask = cell.currentAsk();
-        if (ask instanceof DeliveredMessage delivered) {
-            delivered.markRefused();
-        }
-        if (ask != null) {
-            ask.fail(cause);
-        } else if (cell.element() instanceof RequestMessage request) {
-            request.refuse(cause);
-        } else if (cell.isMarked(Marks.EFFECT)) {
-            Objects.requireNonNull(cell.cold().effects, "effects").reportRejected(message, cause);
-            Objects.requireNonNull(cell.persistence(), "persistence").refused();
-        } else if (isRefusal(cell, cause)) {
-            reportRefused(cell, message, cause);
-        }
-    }
-
     private static boolean isRefusal(Cell cell, Throwable cause) {
         return cause instanceof DeclaredRefusal || cell.type().isRefusal(cause);
-    }
-
-    private static void reportRefused(Cell cell, Object message, Throwable refusal) {
-        cell.deadLetter(message, "its handler refused it: " + Descriptions.describe(refusal));
     }
 
     private static Object unansweredMessage(Cell cell, String operation) {
@@ -197,26 +97,19 @@ final class Replier {
 
     @SuppressWarnings("unchecked") // the processor has checked the handler's reply type
     static <R extends @Nullable Object> ReplyTo<R> replyTo(Cell cell) {
-        CellTransaction.forbid(cell, "defer its reply");
-        var ask = cell.currentAsk();
-        if (cell.element() instanceof RequestMessage request) {
-            return (ReplyTo<R>) (ReplyTo<?>) request.replyTo();
+        cell.requireNoTransaction("defer its reply");
+        var handle = cell.input().replyTo();
+        if (handle instanceof Ask ask) {
+            defer(cell, ask);
         }
-        if (ask == null) {
-            var message = cell.currentMessage("replyTo");
-            return new DeadLetterReplyTo<>(cell, message);
-        }
-        if (ask instanceof DeliveredMessage delivered) {
-            Objects.requireNonNull(cell.cold().transientReceiver, "transientReceiver")
-                    .defersReply(delivered);
-        }
-        defer(cell, ask);
-        return (ReplyTo<R>) (ReplyTo<?>) ask;
+        return handle == null
+                ? new DeadLetterReplyTo<>(cell, cell.currentMessage("replyTo"))
+                : (ReplyTo<R>) (ReplyTo<?>) handle;
     }
 
     static void replyWhenDone(Cell cell, @Nullable CompletionStage<?> stage) {
         var message = cell.currentMessage("a CompletionStage");
-        CellTransaction.forbid(cell, "defer its reply");
+        cell.requireNoTransaction("defer its reply");
         if (stage == null) {
             throw new NullPointerException(
                     "the handler of " + Descriptions.name(message) + " returned null instead of a CompletionStage");
@@ -224,9 +117,11 @@ final class Replier {
         if (cell.isMarked(Marks.STASHED)) {
             return;
         }
-        if (cell.isMarked(Marks.EFFECT)) {
+        var ask = cell.currentAsk();
+        boolean isStored = ask == null && cell.input().way().isRetried();
+        if (isStored) {
             throwIfFailed(cell, stage, message);
-        } else if (cell.type().hasLosslessDefaults()) {
+        } else if (Policy.of(cell.type()).rollsBackEveryRefusal()) {
             // After any other failure, the stage's callbacks may have compensated the handler's change on another
             // thread.
             var failure = directFailureOf(stage);
@@ -235,22 +130,15 @@ final class Replier {
             }
         }
         cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
-        if (cell.element() instanceof RequestMessage request) {
-            request.replyWhenDone(stage);
-        }
-        if (cell.isMarked(Marks.EFFECT)) {
+        cell.input().runsUntil(stage);
+        if (isStored) {
             return;
-        }
-        var ask = cell.currentAsk();
-        if (ask != null) {
+        } else if (ask != null) {
             defer(cell, ask);
-        }
-        if (ask instanceof DeliveredMessage delivered) {
-            delivered.runsUntil(stage);
         }
         stage.whenComplete((reply, later) -> {
             if (later != null) {
-                stageFailed(cell, ask, message, unwrap(later));
+                stageFailed(cell, ask, message, Continuation.unwrap(later));
             } else if (ask != null) {
                 cell.whenDurable(HeldReply.of(ask, reply));
             }
@@ -272,8 +160,8 @@ final class Replier {
     private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
         var early = new CompletableFuture<@Nullable Void>();
         stage.whenComplete((result, failure) -> {
-            if (failure != null && !early.completeExceptionally(unwrap(failure))) {
-                stageFailed(cell, null, message, unwrap(failure));
+            if (failure != null && !early.completeExceptionally(Continuation.unwrap(failure))) {
+                stageFailed(cell, null, message, Continuation.unwrap(failure));
             }
         });
         early.complete(null);
@@ -288,7 +176,7 @@ final class Replier {
     private static void stageFailed(Cell cell, @Nullable Ask ask, Object message, Throwable failure) {
         var name = Descriptions.name(message);
         if (ask == null && isRefusal(cell, failure)) {
-            reportRefused(cell, message, failure);
+            cell.deadLetter(message, "its handler refused it: " + Descriptions.describe(failure));
         } else if (ask == null) {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "the CompletionStage for " + name, failure));
         } else {
@@ -297,10 +185,6 @@ final class Replier {
             ask.reportRefusal(marked);
             cell.whenDurable(HeldReply.refusal(ask, text, marked));
         }
-    }
-
-    static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     private static void defer(Cell cell, Ask ask) {

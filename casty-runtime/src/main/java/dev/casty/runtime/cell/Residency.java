@@ -9,7 +9,6 @@ import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.time.Expiring;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +120,7 @@ final class Residency extends Resident {
         }
         parkRetries();
         if (cell.is(CellState.RUNNING) && Dormancy.isDormant(cell) && hasParkedRetries()) {
-            inHook(Dormancy::tryToStop);
+            cell.inHook(() -> Dormancy.tryToStop(cell));
         } else if (stage == Stage.CHOSEN) {
             tryToLeave();
         } else if (Passivation.isIdle(cell) && mayLeave()) {
@@ -170,7 +169,7 @@ final class Residency extends Resident {
         } else if (Passivation.isIdle(cell) && budget().unpin(this)) {
             stage = Stage.RESIDENT;
         } else {
-            inHook(Passivation::passivateIfIdle);
+            cell.inHook(() -> Passivation.passivateIfIdle(cell));
         }
     }
 
@@ -209,15 +208,6 @@ final class Residency extends Resident {
     private boolean hasOnlySharedDependencies() {
         var provisions = cell.factory().bindings(cell.environment().provisions());
         return cell.factory().requirements().stream().allMatch(provisions::isShared);
-    }
-
-    private void inHook(Consumer<Cell> leave) {
-        cell.enterHook();
-        try {
-            leave.accept(cell);
-        } finally {
-            cell.leaveHook();
-        }
     }
 
     /** Releases the share of a cell that has stopped or been passivated. */

@@ -48,16 +48,8 @@ public final class Revalidation {
             failure = e;
         }
         cell.ensureStash().putBack(element);
-        cell.enterHook();
-        try {
-            if (failure == null) {
-                replaceInstance(cell);
-            } else {
-                Supervisor.writeFailed(cell, failure);
-            }
-        } finally {
-            cell.leaveHook();
-        }
+        var cause = failure;
+        cell.inHook(cause == null ? () -> replaceInstance(cell) : () -> Supervisor.writeFailed(cell, cause));
         return false;
     }
 
@@ -94,12 +86,11 @@ public final class Revalidation {
             }
         } catch (JournalException e) {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "@OnStop", e));
-            persistence.abandonInstance();
+            cell.turn().abandonInstance();
         }
         Lifecycle.runHook(
                 cell,
                 "@PreRestart",
-                instance,
                 () -> cell.type().preRestart(instance, new OutdatedInstanceException(), null, cell.context()));
         return false;
     }

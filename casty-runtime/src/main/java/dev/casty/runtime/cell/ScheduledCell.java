@@ -31,7 +31,6 @@ import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.RequestLookups;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -547,10 +546,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
         try {
             // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
             beforeBlocking();
-            if (element() instanceof EffectMessage effect
-                    && asked.isDurable()
-                    && !(ask.message() instanceof RuntimeRequest)) {
-                effect.noteAskOf(asked.path());
+            if (isHolding() && asked.isDurable() && !(ask.message() instanceof RuntimeRequest)) {
+                turn().asks(asked.path());
             }
             var wait = new AskWait(this, ask, false);
             beginWait(wait);

@@ -1,7 +1,6 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.host.AskFailure;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -42,7 +41,7 @@ final class StashedAsks {
     private static boolean isAwaited(Object element) {
         return element instanceof Ask ask
                 && ask.delivery() == null
-                && !(ask instanceof RequestAttempt)
+                && ask.tag() == null
                 && !ask.isDone()
                 && ask.nanosLeft() > 0;
     }

@@ -11,10 +11,10 @@ import dev.casty.runtime.actor.event.RepeatedFailure;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.supervision.EffectRestarts;
 import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
-import dev.casty.runtime.cell.HandlerInvoker.Marks;
-import dev.casty.runtime.durable.effects.RequestMessage;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.Objects;
@@ -39,8 +39,8 @@ final class Supervisor {
     private final Cell cell;
     private final FailureHistory history = new FailureHistory();
     private @Nullable Restart restart;
-    /** The refusal for which the running handler has the mark {@link Marks#STALE}. */
-    private @Nullable ActorFailure refusal;
+    /** Null until an effect has restarted an actor whose later attempts can be rolled back in place. */
+    private @Nullable EffectRestarts effectRestarts;
     /** The failure that the actor has not recovered from. Also read by threads that ask the stopped actor. */
     private volatile @Nullable ActorFailure lastFailure;
 
@@ -98,7 +98,7 @@ final class Supervisor {
 
     /** Handles a failure that occurred outside a message handler. */
     static void fail(Cell cell, Throwable cause) {
-        of(cell).fail(new ActorFailure(cause, null, false));
+        of(cell).fail(new ActorFailure(cause, null));
     }
 
     /** Handles a failure. A {@link VirtualMachineError} is rethrown afterward, for the thread's handler. */
@@ -106,7 +106,6 @@ final class Supervisor {
         var cause = failure.cause();
         boolean isStarting = cell.is(CellState.STARTING);
         lastFailure = failure;
-        refusal = null;
         Lifecycle.rollBack(cell, cause);
         cell.enter(CellState.FAILED);
         if (cause instanceof StateLostException) {
@@ -120,7 +119,7 @@ final class Supervisor {
         }
     }
 
-    private void report(ActorFailure failure, boolean isStarting) {
+    void report(ActorFailure failure, boolean isStarting) {
         var event = new SystemEvent.ActorFailed(cell.path(), failure.cause(), failure.message());
         var actorClass = cell.type().actorClass();
         var events = cell.environment().eventBus();
@@ -129,16 +128,11 @@ final class Supervisor {
         } else if (isStarting) {
             cell.environment().listeners().startFailures().add(cell.path(), actorClass);
             events.publishRepeated(event, actorClass, RepeatedFailure.START);
-        } else if (failure.isRetried() && !isOnceRequest()) {
+        } else if (failure.isOfEffect()) {
             events.publishRepeated(event, actorClass, RepeatedFailure.ATTEMPT);
         } else {
             cell.publish(event);
         }
-    }
-
-    /** Its caller gets the failure, and decides whether to repeat it. */
-    private boolean isOnceRequest() {
-        return cell.element() instanceof RequestMessage request && !request.isCall();
     }
 
     /**
@@ -167,7 +161,7 @@ final class Supervisor {
         } else if (cell.isRunning()) {
             fail(cell, cause);
         } else if (!(cause instanceof StateLostException) && (reported == null || reported.cause() != cause)) {
-            of(cell).report(new ActorFailure(cause, null, false), false);
+            of(cell).report(new ActorFailure(cause, null), false);
         }
     }
 
@@ -231,7 +225,10 @@ final class Supervisor {
             return;
         }
         switch (decision) {
-            case SupervisionDecision.Restart(long delayNanos) -> beginRestart(countRestart(failure, delayNanos));
+            case SupervisionDecision.Restart(long delayNanos) -> {
+                noteFailingEffect(failure);
+                beginRestart(countRestart(failure, delayNanos));
+            }
             case SupervisionDecision.Stop(String reason) -> giveUp(failure, reason);
             case SupervisionDecision.Escalate() -> giveUp(failure, "its failure was escalated, but it has no parent");
         }
@@ -283,11 +280,37 @@ final class Supervisor {
     private static @Nullable Directive runChildFailureHook(Cell parent, Cell child, Throwable cause) throws Throwable {
         var instance = parent.instance();
         var directive = new AtomicReference<@Nullable Directive>();
-        Lifecycle.runAndCommit(
-                parent,
-                instance,
-                () -> directive.set(parent.type().childFailed(instance, child.ref(), cause, parent.context())));
+        Lifecycle.run(
+                parent, () -> directive.set(parent.type().childFailed(instance, child.ref(), cause, parent.context())));
         return directive.get();
+    }
+
+    // ---- failing effects
+
+    /** A parent's hook decides about every failure, and derived fields need a new instance. */
+    private void noteFailingEffect(ActorFailure failure) {
+        var parent = cell.parent();
+        if (failure.isOfEffect()
+                && cell.hasDurableState()
+                && !cell.type().mayHoldDerivedState()
+                && (parent == null || !parent.type().decidesChildFailures())) {
+            effectRestarts = effectRestarts == null ? new EffectRestarts() : effectRestarts;
+            effectRestarts.restarted(failure.effectId(), now());
+        }
+    }
+
+    static boolean hasFailingEffects(Cell cell) {
+        var supervisor = ifAny(cell);
+        return supervisor != null && supervisor.effectRestarts != null;
+    }
+
+    /** Implements {@link TurnHost#skipsRestart}. */
+    static boolean skipsRestart(Cell cell, String effectId) {
+        var supervisor = ifAny(cell);
+        return supervisor != null
+                && supervisor.effectRestarts != null
+                && !effectId.isEmpty()
+                && !supervisor.effectRestarts.needsRestart(effectId, supervisor.now());
     }
 
     // ---- restarting
@@ -297,7 +320,7 @@ final class Supervisor {
             // Not counted, or no restarts would be left when the journal recovers.
             return new Restart(failure, Math.max(delayNanos, BLOCKED_JOURNAL_DELAY_NANOS), 0);
         }
-        if (failure.isRetried() && cell.type().hasLosslessDefaults() && !isOnceRequest()) {
+        if (failure.isOfEffect() && Policy.of(cell.type()).retriesWithoutLimit()) {
             // The message has a backoff of its own. It may fail forever, and must not keep the others waiting.
             return new Restart(failure, 0, 0);
         }
@@ -307,7 +330,7 @@ final class Supervisor {
 
     void restartWithSibling(SystemMessage.RestartWithSibling order) {
         if (cell.isRunning() || cell.is(CellState.FAILED)) {
-            beginRestart(new Restart(new ActorFailure(order.cause(), null, false), order.delayNanos(), 0));
+            beginRestart(new Restart(new ActorFailure(order.cause(), null), order.delayNanos(), 0));
         }
     }
 
@@ -320,28 +343,14 @@ final class Supervisor {
             return false;
         }
         var cause = new IllegalStateException("an operator has asked for a restart");
-        beginRestart(new Restart(new ActorFailure(cause, null, false), 0, 0));
+        beginRestart(new Restart(new ActorFailure(cause, null), 0, 0));
         return true;
     }
 
-    /** Requests a new instance for the time after the running handler, whose changes a refusal has rolled back. */
-    void markStale(Throwable cause) {
-        refusal = new ActorFailure(cause, cell.current(), false);
-        cell.mark(Marks.STALE);
-    }
-
-    /** Restarts the actor after a handler that was {@linkplain #markStale marked}, whatever its policy is. */
-    void replaceStaleInstance() {
-        var cause = Objects.requireNonNull(refusal, "refusal");
-        refusal = null;
-        Objects.requireNonNull(cell.persistence(), "persistence").abandonInstance();
+    /** Restarts the actor after a rollback that has left its instance stale, whatever its policy is. */
+    void replaceStaleInstance(Throwable cause) {
         if (cell.isRunning()) {
-            cell.enterHook();
-            try {
-                beginRestart(new Restart(cause, 0, 0, false));
-            } finally {
-                cell.leaveHook();
-            }
+            beginRestart(new Restart(new ActorFailure(cause, cell.current()), 0, 0, false));
         }
     }
 
@@ -351,7 +360,7 @@ final class Supervisor {
      */
     void replaceOutdatedInstance() {
         var cause = new OutdatedInstanceException();
-        var next = new Restart(new ActorFailure(cause, null, false), 0, 0, false);
+        var next = new Restart(new ActorFailure(cause, null), 0, 0, false);
         if (Children.list(cell).isEmpty()) {
             beginRestart(next);
             return;
@@ -393,7 +402,6 @@ final class Supervisor {
                 Lifecycle.runHook(
                         cell,
                         "@PreRestart",
-                        instance,
                         () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));
             }
         } finally {

@@ -50,9 +50,9 @@ public final class DeferredEffects {
         return crossThread.isHandling();
     }
 
-    /** Returns the first effect of the running handler that matches. */
-    public @Nullable DeferredEffect findHeld(Predicate<DeferredEffect> filter) {
-        return queue.findCurrent(filter);
+    /** Whether the running handler has produced an effect that has not been released. */
+    boolean hasHeld() {
+        return queue.hasCurrent(any -> true);
     }
 
     public void hold(DeferredEffect effect) {
@@ -72,7 +72,7 @@ public final class DeferredEffects {
      * messages that the handler has sent so far. Until {@link #afterBlocking}, effects from other threads are released
      * immediately too, because the awaited reply may depend on them.
      */
-    public void beforeBlocking() {
+    void beforeBlocking() {
         if (!isHolding()) {
             return; // called from a constructor, which has not seen the state
         }
@@ -85,7 +85,7 @@ public final class DeferredEffects {
         crossThread.setBlocked(true);
         crossThread.drainTo(queue);
         queue.release(appender.lastChange());
-        hasReleasedEarly |= findHeld(DeferredEffect::mayReleaseEarly) != null;
+        hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
     }
 
@@ -102,11 +102,11 @@ public final class DeferredEffects {
     // ---- in a transaction, whose handlers all count as one
 
     /** Whether a transaction holds the actor. */
-    public boolean isInTransaction() {
+    boolean isInTransaction() {
         return isInTransaction;
     }
 
-    public void setInTransaction(boolean isHeld) {
+    void setInTransaction(boolean isHeld) {
         isInTransaction = isHeld;
         if (isHeld) {
             crossThread.beginTransaction();
@@ -170,11 +170,16 @@ public final class DeferredEffects {
      *
      * @param hadChanged whether the handler had changed the state. If not, effects from other threads, which may have
      *     nothing to do with it, can't reveal anything that was rolled back, and are kept
+     * @param isSuperseded selects the effects that are dropped without being refused
      */
-    void discardAndContinue(Throwable cause, Predicate<DeferredEffect> isSuperseded, boolean hadChanged) {
-        queue.discard(EffectQueue.HANDLER_REFUSED, cause, effect -> isSuperseded.test(effect) || refuseIfReply(effect));
+    void discardAndContinue(
+            Throwable cause, boolean isRefusal, boolean hadChanged, Predicate<DeferredEffect> isSuperseded) {
+        queue.discard(
+                isRefusal ? EffectQueue.HANDLER_REFUSED : EffectQueue.HANDLER_FAILED,
+                cause,
+                effect -> isSuperseded.test(effect) || isRefusal && refuseIfReply(effect));
         if (hadChanged) {
-            crossThread.fail(otherRefusal());
+            crossThread.fail(isRefusal ? otherRefusal() : cause);
             crossThread.restartStep();
             crossThread.drainTo(queue);
         }

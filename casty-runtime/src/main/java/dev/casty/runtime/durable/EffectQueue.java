@@ -59,20 +59,10 @@ final class EffectQueue {
         return effect;
     }
 
-    /** Returns the first of the running handler's effects that matches. */
-    @Nullable
-    DeferredEffect findCurrent(Predicate<DeferredEffect> filter) {
-        if (first == null || filter.test(first)) {
-            return first;
-        }
-        if (further != null) {
-            for (var effect : further) {
-                if (filter.test(effect)) {
-                    return effect;
-                }
-            }
-        }
-        return null;
+    /** Whether any of the running handler's effects matches. */
+    boolean hasCurrent(Predicate<DeferredEffect> filter) {
+        return first != null
+                && (filter.test(first) || further != null && further.stream().anyMatch(filter));
     }
 
     private int currentSize() {

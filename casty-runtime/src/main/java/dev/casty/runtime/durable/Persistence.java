@@ -3,7 +3,6 @@ package dev.casty.runtime.durable;
 import dev.casty.StateException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.InitialCollections;
@@ -20,14 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one actor durable: it recovers the state, appends each handler's changes to the journal, and defers the
  * handler's effects until those changes are durable. The actor keeps processing messages in the meantime.
  *
- * <p>This class coordinates the steps. {@link StateRecovery} reads the journal, {@link StateWriter} writes it,
+ * <p>A {@link Turn} decides when to write, and this class decides what. {@link StateRecovery} reads the journal, {@link StateWriter} writes it,
  * {@link LoadedState} holds the state in memory, and {@link DeferredEffects} holds the effects.
  *
  * <p>Confined to the actor's thread.
@@ -51,32 +49,11 @@ public final class Persistence {
     /** Created on first use, because most actors register no callbacks. */
     private @Nullable StaleInstanceGuard staleInstanceGuard;
 
-    /** Whether the instance may hold rolled-back changes, as it does after a failed handler. */
-    private boolean rolledBack;
-
-    /** Whether that rollback was of a transaction. */
-    private boolean isAborted;
-    /** Whether the state will be deleted when the handler ends. */
-    private boolean deleting;
     /** Whether the state was deleted without leaving a tombstone. */
     private boolean deleted;
-    /** Whether the running hook is the last one before passivation. */
-    private boolean passivating;
-
-    private boolean stopping;
-
-    /** Whether the running handler, or the next commit, records the refusal of a message. */
-    private boolean isRefusal;
 
     private boolean isAwaitedByStop;
-
-    /** The erasure with which the running handler ends, or null. */
-    private @Nullable Rewrite erasure;
-
     private volatile boolean wasErased;
-
-    /** Whether the next commit must replace all earlier entries. */
-    private boolean needsSnapshot;
 
     public Persistence(
             PersistentActor actor,
@@ -105,6 +82,10 @@ public final class Persistence {
         return state;
     }
 
+    public OpenJournal journal() {
+        return journal;
+    }
+
     public DeferredEffects effects() {
         return effects;
     }
@@ -121,7 +102,7 @@ public final class Persistence {
     public StaleInstanceGuard staleInstanceGuard() {
         var current = staleInstanceGuard;
         if (current == null) {
-            current = new StaleInstanceGuard(actor, state, this::discard);
+            current = new StaleInstanceGuard(actor, state);
             staleInstanceGuard = current;
         }
         return current;
@@ -138,10 +119,9 @@ public final class Persistence {
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
-    public List<Restored<?>> recover(Object instance) {
+    List<Restored<?>> recover(Object instance) {
         var current = recovery.load();
-        rolledBack = false;
-        isAborted = false;
+        deleted = false;
         var behaviors = recovery.restore(current, instance);
         if (actor.rollsBackInPlace(instance)) {
             current.keepBaselines(instance);
@@ -150,6 +130,20 @@ public final class Persistence {
             snapshots.countInitialValues(() -> current.encodeAll(instance, List.of()));
         }
         return behaviors;
+    }
+
+    /**
+     * Reads the state again, and gives a used instance the initial values of a new one, so that it can be recovered.
+     *
+     * @return false if another process has changed the state, in which case the instance is left alone
+     */
+    public boolean resetFields(Object instance, InitialCollections.InstanceFactory<Object> factory) throws Throwable {
+        long expected = appender.lastDurable();
+        var current = recovery.load();
+        if (appender.lastAppended() == expected) {
+            current.copy(factory.create(), instance);
+        }
+        return appender.lastAppended() == expected;
     }
 
     /** Whether the state has been read, and has been neither deleted nor invalidated by a failed write since. */
@@ -174,25 +168,9 @@ public final class Persistence {
         return current != null && current.namesClass() && !current.isDeleted();
     }
 
-    // ---- handling
+    // ---- writing
 
-    /** Called when a handler or hook starts. */
-    public void begin() {
-        effects.begin();
-    }
-
-    /** Called when a handler or hook has returned normally. Appends its changes, which its effects then wait for. */
-    public void end(Object instance) {
-        appendChanges(instance);
-        endWithoutChanges();
-    }
-
-    /** Like {@link #end}, but passes the entries to a stage, and leaves the handler open until their outcome is known. */
-    public void stageChanges(Object instance, Consumer<Commit> stage) {
-        appender.divert(stage, () -> appendChanges(instance));
-    }
-
-    /** Passes the entries that a task appends outside of a handler to a stage. */
+    /** Passes the entries that a task appends to a stage instead of the journal. */
     public void stage(Runnable task, Consumer<Commit> stage) {
         appender.divert(stage, task);
     }
@@ -212,26 +190,49 @@ public final class Persistence {
         awaitWrites();
     }
 
-    /** Ends a handler that has no changes left to append. */
-    public void endWithoutChanges() {
-        effects.end(state.tracker() != null);
-    }
-
-    private void appendChanges(Object instance) {
-        var rewrite = takeErasure();
-        if (deleting) {
+    /**
+     * Appends the changes of a handler or hook.
+     *
+     * @param instance null if its fields must not be written
+     */
+    void append(@Nullable Object instance, Intents intents) {
+        var current = state.tracker();
+        var rewrite = prepareErasure(intents);
+        if (intents.deletes) {
             delete(rewrite);
         } else if (rewrite != null) {
             erase(rewrite, instance);
-        } else {
-            write(instance);
+        } else if (current != null && instance != null && state.hasDurableState()) {
+            writer.write(current, instance, effects, avoidsCreation(intents));
         }
-        isRefusal = false;
     }
 
-    private @Nullable Rewrite takeErasure() {
-        var rewrite = rolledBack || state.tracker() == null ? null : erasure;
-        erasure = null;
+    /** Like {@link #append}, for changes of the parts that were made outside of a handler. */
+    void appendBookkeeping(@Nullable Object instance, Intents intents) {
+        var current = state.tracker();
+        if (current == null) {
+            return;
+        }
+        var rewrite = prepareErasure(intents);
+        boolean hasFields = instance != null && exists();
+        boolean canReplace = hasFields || isTombstone();
+        if (rewrite != null && canReplace) {
+            erase(rewrite, hasFields ? instance : null);
+        } else if (intents.needsSnapshot && canReplace) {
+            writer.writeSnapshot(current, hasFields ? instance : null);
+        } else if (instance != null && !current.isDeleted()) {
+            if (state.hasDurableState()) {
+                writer.write(current, instance, effects, avoidsCreation(intents));
+            }
+        } else if (avoidsCreation(intents)) {
+            writer.writeAsTombstone(current);
+        } else if (isStored() || intents.recordsRefusal) {
+            writer.writeParts(current);
+        }
+    }
+
+    private @Nullable Rewrite prepareErasure(Intents intents) {
+        var rewrite = isLoaded() ? intents.erasure : null;
         if (rewrite != null) {
             rewrite.prepare();
             wasErased = true;
@@ -243,36 +244,22 @@ public final class Persistence {
         writer.erase(Objects.requireNonNull(state.tracker(), "state"), instance, rewrite);
     }
 
-    private void write(Object instance) {
+    /** Writes the snapshots that suit an instance's end. Before a passivation, a small state becomes one entry. */
+    void compact(Object instance, boolean isPassivating) {
         var current = state.tracker();
-        // The stop hook after a failed handler sees that handler's changes, which must not be written.
-        if (current != null && !rolledBack && state.hasDurableState()) {
-            writer.write(current, instance, effects, avoidsCreation());
-            if (passivating && !recovery.isInDoubt()) {
+        if (current != null && state.hasDurableState()) {
+            if (isPassivating && !recovery.isInDoubt()) {
                 writer.compact(current, instance);
             }
-            if (stopping) {
-                writer.dropUnneededMarker(current, instance);
-            }
+            writer.dropUnneededMarker(current, instance);
         }
-        passivating = false;
-        stopping = false;
     }
 
-    /**
-     * Notes that the running handler, or the next commit, records the refusal of a message. If nothing else changes, a
-     * keyed actor without a state keeps that record as a tombstone, which expires.
-     */
-    public void refused() {
-        isRefusal = true;
-    }
-
-    private boolean avoidsCreation() {
-        return isRefusal && !exists() && actor.existsOnlyByState();
+    private boolean avoidsCreation(Intents intents) {
+        return intents.recordsRefusal && !exists() && actor.existsOnlyByState();
     }
 
     private void delete(@Nullable Rewrite rewrite) {
-        deleting = false;
         var current = state.tracker();
         if (current != null) {
             current.unlist();
@@ -282,8 +269,6 @@ public final class Persistence {
             writer.delete(current.takeAttachments());
         }
         snapshots.reset();
-        // Before the reply is released, so that its receiver finds the name free.
-        actor.requestStop();
     }
 
     /** Returns false if there is nothing to keep. */
@@ -305,39 +290,6 @@ public final class Persistence {
         return true;
     }
 
-    /**
-     * Writes the changes of the state's parts outside of a handler.
-     *
-     * @param instance the running instance, from which a snapshot can be taken if one is due; null if there is none
-     * @param then released when the entry, and every entry before it, is durable
-     */
-    public void commit(@Nullable Object instance, @Nullable DeferredEffect then) {
-        begin();
-        if (then != null) {
-            effects.hold(then);
-        }
-        var current = state.tracker();
-        var rewrite = takeErasure();
-        boolean hasFields = current != null && instance != null && !rolledBack && exists();
-        boolean replaces = needsSnapshot && (hasFields || isTombstone());
-        needsSnapshot = false;
-        if (rewrite != null && (hasFields || isTombstone())) {
-            erase(rewrite, hasFields ? instance : null);
-        } else if (current != null && replaces) {
-            writer.writeSnapshot(current, hasFields ? instance : null);
-        } else if (current != null && (instance == null || rolledBack || current.isDeleted())) {
-            if (avoidsCreation()) {
-                writer.writeAsTombstone(current);
-            } else if (isStored() || isRefusal) {
-                writer.writeParts(current);
-            }
-        } else if (instance != null) {
-            write(instance);
-        }
-        isRefusal = false;
-        effects.end(current != null);
-    }
-
     /** Deletes a tombstone that has nothing left to keep. The actor must stop afterwards. */
     public void removeTombstone() {
         state.unload();
@@ -345,97 +297,41 @@ public final class Persistence {
         deleted = true;
     }
 
-    /** Called when a handler or hook has failed. Discards its effects; its changes are discarded with the instance. */
-    public void fail(Throwable cause) {
-        rolledBack = true;
-        discard(cause);
-        effects.endFailed();
-    }
-
-    /** Like {@link #fail}, for the handlers of a transaction. */
-    public void abort(Throwable cause) {
-        isAborted = true;
-        fail(cause);
-    }
-
-    /**
-     * Discards the effects of a stop hook that has seen rolled-back fields. Its changes are discarded too, so a message that pays out
-     * a field would create money.
-     *
-     * @param afterAnyFailure false to do so only after a transaction
-     */
-    public void discardIfRolledBack(boolean afterAnyFailure) {
-        if (discardsEffects(afterAnyFailure)) {
-            // A reply that another thread sends during the hook fails too, and its caller must see a rejected write.
-            discard(Objects.requireNonNullElseGet(
-                    appender.failure(),
-                    () -> new IllegalStateException("the hook has seen fields that were rolled back")));
+    /** Makes the fields restorable from now on, unless they have changes that no turn has detected. */
+    void keepBaselines(Object instance) {
+        var current = state.tracker();
+        if (current != null && !current.hasBaselines()) {
+            current.tryToKeepBaselines(instance);
         }
     }
 
-    /** Whether {@link #discardIfRolledBack} will discard the running hook's effects. */
-    public boolean discardsEffects(boolean afterAnyFailure) {
-        return rolledBack && (afterAnyFailure || isAborted);
+    boolean canRestoreFields() {
+        var current = state.tracker();
+        return current != null && current.hasBaselines();
     }
 
     /**
-     * Rolls back what the running handler has done so far, and keeps the instance. The handler may go on to make new
-     * changes, which are committed as usual.
+     * Sets the fields and the parts back to the last commit, and returns whether a field or the behavior stack had changed.
      *
-     * @param isSuperseded selects the effects that are dropped without being refused
-     * @param replaceBehaviors gets the recreated behavior stack, if the handler has changed it
-     * @return whether the handler had changed a field or the behavior stack
-     * @throws StateException if the fields can't be restored, in which case the handler must fail
+     * @param replaceBehaviors gets the recreated behavior stack, if that has changed
+     * @throws StateException if the fields can't be restored
      */
-    public boolean rollBackInPlace(
-            Throwable cause, Predicate<DeferredEffect> isSuperseded, Consumer<List<Restored<?>>> replaceBehaviors) {
+    boolean restoreFields(Consumer<List<Restored<?>>> replaceBehaviors) {
         var current = Objects.requireNonNull(state.tracker(), "state");
         boolean hadChanged = current.rollBack(actor.instance(), actor.behaviors(), replaceBehaviors);
-        discardChanges();
-        effects.discardAndContinue(cause, isSuperseded, hadChanged);
+        state.rollBack();
         return hadChanged;
     }
 
-    /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
-    public void abandonInstance() {
-        rolledBack = true;
-    }
-
-    private void discard(Throwable cause) {
-        discardChanges();
-        effects.discard(cause);
-    }
-
-    private void discardChanges() {
-        erasure = null;
-        deleting = false;
-        isRefusal = false;
-        state.rollBack();
-    }
-
-    /** Deletes the state and stops the actor if the running handler or hook returns normally. */
-    public void deleteAtEnd() {
-        deleting = true;
-    }
-
-    /** Whether {@link #deleteAtEnd} has been called. */
-    public boolean isDeleting() {
-        return deleting;
-    }
-
-    /** Erases the storage if the running handler or hook returns normally, or else with the next {@link #commit}. */
-    public void eraseAtEnd(Rewrite rewrite) {
-        erasure = rewrite;
+    /** Returns why an entry was rejected, or null. */
+    @Nullable
+    JournalException writeFailure() {
+        return appender.failure();
     }
 
     /** Whether this activation has begun an erasure. Thread-safe. */
     public boolean wasErased() {
         return wasErased;
-    }
-
-    /** Makes the next {@link #commit} write a snapshot, if it has an instance or the state is a tombstone. */
-    public void snapshotAtEnd() {
-        needsSnapshot = true;
     }
 
     /**
@@ -454,19 +350,6 @@ public final class Persistence {
     /** Whether the state was deleted without leaving a tombstone. */
     public boolean isDeleted() {
         return deleted;
-    }
-
-    /** Announces that the actor is passivated after its stop hook. A small state is then written as one snapshot. */
-    public void beforePassivation() {
-        passivating = true;
-    }
-
-    /** Called before the stop hook, whose write is the last one that can include a snapshot. */
-    public void beforeStopHook(boolean hadEffects) {
-        if (hadEffects && isTombstone()) {
-            commit(null, null); // outcomes that were written with the hook's change would begin an incarnation
-        }
-        stopping = true;
     }
 
     // ---- journal queries

@@ -35,7 +35,7 @@ public interface PersistentActor {
 
     void requestStop();
 
-    /** Whether a handler may be {@linkplain Persistence#rollBackInPlace rolled back in place}. */
+    /** Whether a handler may be rolled back in place, which needs a copy of the fields. */
     default boolean rollsBackInPlace(Object instance) {
         return false;
     }

@@ -3,7 +3,6 @@ package dev.casty.runtime.durable;
 import dev.casty.Behavior;
 import dev.casty.spi.Restored;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,19 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class StaleInstanceGuard {
     private final PersistentActor actor;
     private final LoadedState state;
-    private final Consumer<Throwable> discard;
     /** The stale instance whose callback is running, or null. */
     private @Nullable ActorInstance running;
 
-    /**
-     * Creates the guard for one actor.
-     *
-     * @param discard rolls back everything that was done in the actor's current turn
-     */
-    StaleInstanceGuard(PersistentActor actor, LoadedState state, Consumer<Throwable> discard) {
+    StaleInstanceGuard(PersistentActor actor, LoadedState state) {
         this.actor = actor;
         this.state = state;
-        this.discard = discard;
     }
 
     /**
@@ -42,7 +34,7 @@ public final class StaleInstanceGuard {
 
     /**
      * Runs a callback that may refer to a stale instance. Changes to that instance are lost, so if there are any, the
-     * callback's effects are discarded too.
+     * caller must discard the callback's effects too.
      *
      * @return the error to report if the callback has modified the instance, otherwise null
      */
@@ -55,11 +47,9 @@ public final class StaleInstanceGuard {
         } finally {
             running = null;
         }
-        var error = new IllegalStateException("a callback of " + actor.path()
+        return new IllegalStateException("a callback of " + actor.path()
                 + " modified fields of the instance from before a restart, so the changes"
                 + " are lost. In ctx.pipeToSelf(...), send a message to self and modify the fields in its handler");
-        discard.accept(error);
-        return error;
     }
 
     /** Recreates a stale instance's behavior for the given instance. */

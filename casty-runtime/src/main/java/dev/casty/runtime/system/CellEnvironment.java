@@ -19,6 +19,7 @@ import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.LocalReceivers;
+import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.Revalidation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.cell.budget.HeapShare;
@@ -27,6 +28,7 @@ import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.durable.effects.stream.EventStreams;
@@ -190,6 +192,11 @@ final class CellEnvironment implements Environment {
     @Override
     public Limits limits() {
         return limits;
+    }
+
+    @Override
+    public ReceiverLocator receivers() {
+        return new LocalReceivers(this);
     }
 
     SystemOperations operations() {
@@ -421,7 +428,10 @@ final class CellEnvironment implements Environment {
 
     @Override
     public Target targetOf(Cell cell) {
-        return host == null ? cell : host.targetOf(cell);
+        if (cell.isClustered()) {
+            return host == null ? cell : host.targetOf(cell);
+        }
+        return cell.actorType().key() == null ? cell : PathTarget.ofOwnRef(cell);
     }
 
     @Override

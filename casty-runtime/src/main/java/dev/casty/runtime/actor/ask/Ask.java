@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.ask;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
+import dev.casty.NoReplyException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
@@ -18,6 +19,10 @@ import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.spi.ActorType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The ask also serves as the effect that releases the handler's own {@linkplain #replyEffect reply}.
  */
-public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect {
+public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect, Input {
     private static final int DEFERRED = 1;
     private static final int STASHED = 2;
     private static final VarHandle OUTCOME;
@@ -92,7 +97,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return ObservedMessage.headersOf(content);
     }
 
-    /** Returns the message's telemetry wrapper, or null if no listener observes it. */
+    @Override
     public final @Nullable ObservedMessage observed() {
         return content instanceof ObservedMessage observed ? observed : null;
     }
@@ -100,6 +105,49 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     @Override
     public final ActorEndpoint asked() {
         return asked;
+    }
+
+    @Override
+    public Way way() {
+        return Way.ASK;
+    }
+
+    @Override
+    public final void replyWith(Receiver actor, @Nullable Object reply) {
+        if (actor.isHolding()) {
+            actor.hold(replyEffect(reply));
+        } else {
+            answer(reply);
+        }
+    }
+
+    @Override
+    public void refuseWith(Receiver actor, Throwable cause) {
+        fail(cause);
+    }
+
+    @Override
+    public ReplyTo<Object> replyTo() {
+        return this;
+    }
+
+    @Override
+    public final void complete(Receiver actor, Ending ending) {
+        if (ending instanceof Ending.Unhandled(var text)) {
+            actor.afterCommit(HeldReply.failure(this, () -> new UnhandledMessageException(text, false)));
+        } else if (ending instanceof Ending.Unanswered unanswered) {
+            var text = unanswered.describe(actor, message());
+            actor.afterCommit(HeldReply.failure(this, () -> new NoReplyException(text)));
+        } else {
+            Input.super.complete(actor, ending);
+        }
+    }
+
+    @Override
+    public final void ended(Receiver actor, Ending ending) {
+        if (ending instanceof Ending.Failed(var cause)) {
+            actor.afterCommit(HeldReply.failure(this, actor.failureFor(cause)));
+        }
     }
 
     /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
@@ -166,7 +214,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return this;
     }
 
-    /** Whether an effect gives this ask its outcome, or announces that one will follow. */
+    @Override
     public final boolean isAnsweredBy(DeferredEffect effect) {
         return effect == this || effect instanceof HeldReply reply && reply.ask() == this;
     }
@@ -299,9 +347,11 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return outcome instanceof AskFailure failure ? failure : null;
     }
 
-    /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
-    public final void markStashed() {
+    /** Records that a handler has run, so that no failure may claim the ask to be unprocessed. */
+    @Override
+    public final Object stash(Object element) {
         setFlag(STASHED);
+        return element;
     }
 
     final AskException exceptionOf(AskFailure failure) {

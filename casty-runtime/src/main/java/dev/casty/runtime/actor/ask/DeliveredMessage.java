@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
+import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.delivery.RequestTag;
@@ -12,7 +13,10 @@ import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.spi.ActorType;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ public final class DeliveredMessage extends Ask {
     private @Nullable RequestTag tag;
     private volatile @Nullable Runnable whenEnded;
     private volatile boolean isRunning;
+    private boolean hasReplyTo;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -120,6 +125,33 @@ public final class DeliveredMessage extends Ask {
         handledBy = type;
     }
 
+    @Override
+    public Way way() {
+        return Way.EFFECT;
+    }
+
+    @Override
+    public Optional<String> deliveryId() {
+        return Optional.of(delivery.id());
+    }
+
+    @Override
+    public void refuseWith(Receiver actor, Throwable cause) {
+        markRefused();
+        super.refuseWith(actor, cause);
+    }
+
+    @Override
+    public ReplyTo<Object> replyTo() {
+        hasReplyTo = true;
+        return this;
+    }
+
+    /** Whether the handler has taken a {@code ReplyTo}, which is lost with its instance. */
+    boolean hasReplyTo() {
+        return hasReplyTo;
+    }
+
     /** Notes that the handler has refused the message on purpose. */
     public void markRefused() {
         isRefused = true;
@@ -168,7 +200,8 @@ public final class DeliveredMessage extends Ask {
                 && (tag == null || tag.kind() != RequestTag.Kind.WITHDRAWAL && tag.kind() != RequestTag.Kind.INQUIRY);
     }
 
-    /** Notes that the handler has returned a stage, which keeps running even if the attempt is withdrawn. */
+    /** The stage keeps running even if the attempt is withdrawn. */
+    @Override
     public void runsUntil(CompletionStage<?> stage) {
         isRunning = true;
         stage.whenComplete((any, failure) -> {

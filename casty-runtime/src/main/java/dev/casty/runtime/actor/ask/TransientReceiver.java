@@ -36,7 +36,6 @@ public final class TransientReceiver {
         @Nullable
         DeliveredMessage latest;
 
-        boolean owesReply;
         boolean isUnsettled;
 
         /** The number of the latest delivery if that has succeeded and was released, and otherwise 0. */
@@ -81,7 +80,7 @@ public final class TransientReceiver {
             unsettled.add(position);
         }
         position.latest = delivered;
-        position.owesReply = false;
+
         if (RequestTag.WITHDRAWAL.equals(delivered.tag())) {
             delivered.complete(NO_REPLY);
             return false;
@@ -104,18 +103,10 @@ public final class TransientReceiver {
         }
     }
 
-    /** Notes that the handler has taken a {@code ReplyTo} for a delivery. */
-    public void defersReply(DeliveredMessage delivered) {
-        var position = positions.get(delivered.sequence());
-        if (position != null) {
-            position.owesReply = true;
-        }
-    }
-
     /** Fails the deliveries whose {@code ReplyTo} is lost with the instance, so that their senders retry. */
     public void instanceEnded() {
         for (var position : positions.values()) {
-            if (position.owesReply && position.latest != null) {
+            if (position.latest != null && position.latest.hasReplyTo()) {
                 position.latest.rejectAsAbandoned();
             }
         }

@@ -2,6 +2,8 @@ package dev.casty.runtime.actor.host;
 
 import dev.casty.Result;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,5 +27,11 @@ public record CallResult(
     @Override
     public String toString() {
         return Descriptions.name(result) + " for " + Descriptions.name(call);
+    }
+
+    /** Calls the {@code @OnResult} method of an actor. Returns false if it has none. */
+    @SuppressWarnings("unchecked") // the instance has the type's class
+    public boolean passTo(ActorType<?, ?> actor, Object instance, GeneratedContext<?> context) throws Throwable {
+        return ((ActorType<Object, ?>) actor).handleResult(instance, receiver, type, call, result, context);
     }
 }

@@ -5,6 +5,7 @@ import dev.casty.Supervision;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public record RetryPolicy(
 
     /** Like {@link #defaultAttempts(Supervision)}, unless the receiver's version of the defaults has no limit. */
     public static int defaultAttempts(Supervision supervision, ActorType<?, ?> receiver) {
-        return receiver.hasLosslessDefaults() ? UNLIMITED : defaultAttempts(supervision);
+        return Policy.of(receiver).retriesWithoutLimit() ? UNLIMITED : defaultAttempts(supervision);
     }
 
     /** Returns the policy of a delivery or a reply with these terms. */

@@ -5,6 +5,7 @@ import dev.casty.Mailbox;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.WaitingActor;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.telemetry.ListenerEpoch;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -33,6 +34,9 @@ public abstract class ReceivingCell extends LinkedQueue implements WaitingActor 
 
     /** Adds an element to the mailbox, ignoring its bound. For messages that the runtime itself sends. */
     public abstract void enqueue(Object element);
+
+    /** Like {@link #enqueue}, behind the earlier messages that have reached this node. */
+    public abstract void enqueueReply(Envelope element);
 
     /** Forwards, fails or dead-letters an element that this actor will not handle. */
     public abstract void reject(Object element);

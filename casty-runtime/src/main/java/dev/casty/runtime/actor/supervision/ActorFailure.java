@@ -7,11 +7,17 @@ public final class ActorFailure {
     private final Throwable cause;
     private final @Nullable Object message;
     private final boolean isRetried;
+    private final String effectId;
 
-    public ActorFailure(Throwable cause, @Nullable Object message, boolean isRetried) {
+    public ActorFailure(Throwable cause, @Nullable Object message) {
+        this(cause, message, false, "");
+    }
+
+    public ActorFailure(Throwable cause, @Nullable Object message, boolean isRetried, String effectId) {
         this.cause = cause;
         this.message = message;
         this.isRetried = isRetried;
+        this.effectId = effectId;
     }
 
     public Throwable cause() {
@@ -23,8 +29,18 @@ public final class ActorFailure {
         return message;
     }
 
-    /** Whether the message is a delivery, a reply or a reminder, whose attempts the retry policy limits. */
+    /** Whether the message is an effect or a {@code once} request, whose failures don't count toward the restart limit. */
     public boolean isRetried() {
         return isRetried;
+    }
+
+    /** Whether Casty itself retries the message, with a backoff. */
+    public boolean isOfEffect() {
+        return !effectId.isEmpty();
+    }
+
+    /** Returns the id that all attempts of the effect share, or an empty string. */
+    public String effectId() {
+        return effectId;
     }
 }

@@ -41,11 +41,6 @@ public final class ReceiveTimeout extends ScheduledMessage {
         }
     }
 
-    /** Returns a running copy of a timeout that was canceled. */
-    public ReceiveTimeout startAgain(ReceivingCell receiver) {
-        return start(receiver, message(), timeoutNanos);
-    }
-
     public long lastActivityNanos() {
         return lastActivityNanos;
     }

@@ -88,11 +88,6 @@ public final class Timer extends ScheduledMessage {
         return owner.isPending(this);
     }
 
-    /** Makes the next restart treat this canceled timer like a pending one, whose due time the start hook's new timer takes. */
-    public void undoCancellation() {
-        owner.undoCancellation(this);
-    }
-
     @Override
     public void cancel() {
         super.cancel();

@@ -18,9 +18,6 @@ public final class Timers {
     /** The timers of the start hook that a restart has canceled. Confined to the actor's thread. */
     private Map<Timer.Origin, Timer> interrupted = Map.of();
 
-    /** The timers that a handler has canceled before it was rolled back. Confined to the actor's thread. */
-    private List<Timer> wronglyCancelled = List.of();
-
     /** Converts a duration, capped at half the range of a long so that adding it to a clock reading can't overflow. */
     public static long nanos(Duration duration) {
         try {
@@ -53,11 +50,6 @@ public final class Timers {
         return pending.contains(timer);
     }
 
-    void undoCancellation(Timer timer) {
-        wronglyCancelled =
-                Stream.concat(wronglyCancelled.stream(), Stream.of(timer)).toList();
-    }
-
     public int size() {
         return pending.size();
     }
@@ -86,10 +78,8 @@ public final class Timers {
     /** Cancels all timers, and remembers those of the start hook, so that frequent restarts don't keep postponing them. */
     public void interruptAll() {
         interrupted = new HashMap<>();
-        Stream.concat(wronglyCancelled.stream(), pending.stream())
-                .filter(each -> each.origin != null)
-                .forEach(each -> interrupted.put(each.origin, each));
-        wronglyCancelled = List.of();
+        pending.stream().filter(each -> each.origin != null).forEach(each -> interrupted.put(each.origin, each));
+
         cancelAll();
     }
 }

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
-import dev.casty.SystemEvent;
 import dev.casty.inspect.EffectReport;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.CallSignal;
@@ -11,10 +11,9 @@ import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.TransactionBlock;
-import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.erasure.Erasure;
@@ -27,7 +26,6 @@ import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
-import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedRef;
@@ -39,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +49,7 @@ public final class ActorEffects {
     private static final int BASE_BYTES = 2_200;
     private static final int FAILURE_BYTES = 3_700;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final StashedEffects stashed;
     private @Nullable OutboxSender sender;
     private @Nullable DurableReceiver receiver;
@@ -65,15 +64,20 @@ public final class ActorEffects {
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
     private @Nullable Boolean reportedReminders;
 
-    public ActorEffects(EffectHost host, SystemEffects system, StateParts parts) {
-        activation = new EffectContext(host, system, parts);
+    private ActorEffects(EffectHost host, SystemEffects system) {
+        activation = new Activation(host, system, host.persistence().state().parts());
         stashed = new StashedEffects(activation);
         saga = activation.isSaga() ? new SagaSession(activation, this::sender, this::repairs) : null;
     }
 
-    /** Whether these effects belong to the state that the actor has now. */
-    public boolean isCurrent() {
-        return activation.isCurrent();
+    /** Returns the effects for the state that an actor has now. Earlier ones that belong to another state are closed. */
+    public static ActorEffects of(@Nullable ActorEffects earlier, Supplier<EffectHost> host, SystemEffects system) {
+        if (earlier != null && earlier.activation.isCurrent()) {
+            return earlier;
+        } else if (earlier != null) {
+            earlier.close(false);
+        }
+        return new ActorEffects(host.get(), system);
     }
 
     /** Returns the number of pending deliveries. Other threads get an estimate. */
@@ -110,16 +114,15 @@ public final class ActorEffects {
      * @param maxHistoryBytes the heap that the failure histories of all evicted actors may take
      */
     public void parkRetries(long maxHistoryBytes) {
-        if (!isCurrent() || !hasFailures()) {
-            return;
-        }
         this.maxHistoryBytes = maxHistoryBytes;
-        if (sender != null) {
-            sender.parkRetries();
-        }
-        if (reminders != null) {
-            reminders.parkRetries();
-        }
+        activation.run(() -> {
+            if (sender != null && hasFailures()) {
+                sender.parkRetries();
+            }
+            if (reminders != null && hasFailures()) {
+                reminders.parkRetries();
+            }
+        });
     }
 
     /**
@@ -127,12 +130,12 @@ public final class ActorEffects {
      * Returns false if none is open. Otherwise the actor asks for its passivation again when they are closed.
      */
     public boolean closesChannelsFirst() {
-        return sender != null && isCurrent() && sender.closeBeforePassivation();
+        return sender != null && activation.test(sender::closeBeforePassivation);
     }
 
     /** Called when a journal entry has been appended, before the effects that wait for it are queued. */
     public void entryAppended() {
-        if (isCurrent()) {
+        if (activation.isCurrent()) {
             activation.bookkeeping.entryAppended();
         }
     }
@@ -231,7 +234,7 @@ public final class ActorEffects {
     /** Makes the running handler end with an erasure. */
     public Erasure eraseAtEnd() {
         var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
-        activation.host.persistence().eraseAtEnd(erasure);
+        activation.host.turn().eraseAtEnd(erasure);
         return erasure;
     }
 
@@ -255,22 +258,12 @@ public final class ActorEffects {
         return element instanceof ReminderRunner.Firing firing ? firing.skipMissedTicks() : 0;
     }
 
-    /**
-     * Reports a message that the handler has refused. It counts as handled, so the report doesn't wait for the commit,
-     * whose outcome this activation may never learn.
-     */
-    public void reportRejected(Object message, Throwable cause) {
-        var reason = "its handler refused it: " + Descriptions.describe(cause);
-        activation
-                .system
-                .events()
-                .publishRefusedEffect(
-                        new SystemEvent.DeadLetter(activation.path, message, reason),
-                        activation.type().actorClass());
+    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
+    public @Nullable Input receive(DeliveredMessage delivered) {
+        return activation.call(() -> admit(delivered));
     }
 
-    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
-    public @Nullable EffectMessage receive(DeliveredMessage delivered) {
+    private @Nullable Input admit(DeliveredMessage delivered) {
         if (delivered.message() instanceof CallSignal signal) {
             receive(delivered, signal);
             return null;
@@ -290,13 +283,13 @@ public final class ActorEffects {
             if (!isAnnouncement && activation.parts.hasRequests()) {
                 requests().release(signal);
             }
-            activation.host.persistence().effects().whenDurable(delivered.replyEffect(true));
+            activation.whenDurable(delivered.replyEffect(true));
         }
     }
 
     /** Returns the message to handle, or null if the attempt needs no handler. */
-    public @Nullable EffectMessage receive(RequestAttempt attempt) {
-        return requests().receive(attempt);
+    public @Nullable RequestMessage receiveRequest(Ask attempt) {
+        return activation.call(() -> requests().receive(attempt));
     }
 
     /** Returns whether anything is stored under the id of an attempt whose lookup has completed. */
@@ -320,7 +313,7 @@ public final class ActorEffects {
                             RequestTable.ID + newIds.apply(at), 0, 0, expiry, each.message(), each.reply()));
         }
         requests().expiry.schedule();
-        activation.commitRefusal(null);
+        activation.writeRefusal(null);
     }
 
     /** Notes what a child is about to report to its ancestor, and returns whether that differs from its last report. */
@@ -333,7 +326,7 @@ public final class ActorEffects {
     /** Records in a top-level actor's state whether a descendant has reminders, which would reactivate this actor. */
     public void descendantHasReminders(String path, boolean hasReminders) {
         if (activation.parts.marks().pin(path, hasReminders)) {
-            activation.commit();
+            activation.write();
         }
     }
 
@@ -345,7 +338,7 @@ public final class ActorEffects {
     }
 
     public void commit(DeferredEffect then) {
-        activation.commit(then);
+        activation.write(then);
     }
 
     public List<EffectReport> list(EffectListing listing) {
@@ -353,7 +346,7 @@ public final class ActorEffects {
     }
 
     public void repair(ActorRepair repair, Consumer<ActorRepair.Outcome> done) {
-        repairs().apply(repair, done);
+        activation.run(() -> repairs().apply(repair, done));
     }
 
     private RunningRepairs repairs() {
@@ -390,55 +383,49 @@ public final class ActorEffects {
 
     /** Runs all work that is due. */
     public void wake() {
-        if (isCurrent() && activation.parts.hasRequests()) {
+        activation.run(this::runDueWork);
+    }
+
+    private void runDueWork() {
+        var parts = activation.parts;
+        if (parts.hasRequests()) {
             requests().expiry.removeExpired();
-        }
-        if (isCurrent() && activation.parts.hasRequests()) {
             Erasure.finishEffects(activation);
         }
-        if (isCurrent()
-                && activation.parts.hasEvents()
-                && activation.parts.events().removeExpired(activation.wallMillis())) {
-            activation.commit();
+        if (parts.hasEvents() && parts.events().removeExpired(activation.wallMillis())) {
+            activation.write();
         }
-        if (isCurrent()) {
-            stashed.offer();
-        }
-        if (isCurrent() && (activation.parts.hasOutbox() || activation.parts.hasCalls())) {
+        stashed.restore();
+        activation.inbox.resume();
+        if (parts.hasOutbox() || parts.hasCalls()) {
             sender().resume();
         }
-        if (isCurrent() && activation.parts.hasUnannouncedReplies()) {
+        if (parts.hasUnannouncedReplies()) {
             requests().announcer.resume();
         }
-        if (isCurrent() && activation.parts.hasReminders()) {
+        if (parts.hasReminders()) {
             reminders().fireNext();
         }
     }
 
     public void clockWasSetBack() {
-        if (isCurrent() && activation.parts.hasReminders() && activation.canHandle()) {
-            reminders().correctForClock();
+        if (activation.parts.hasReminders() && activation.canHandle()) {
+            activation.run(() -> reminders().correctForClock());
         }
     }
 
     /** Called between two messages. */
     public void afterMessage(boolean wasFromMailbox) {
-        if (reminders != null && isCurrent()) {
-            reminders.afterMessage(wasFromMailbox);
+        if (reminders != null) {
+            activation.run(() -> reminders().afterMessage(wasFromMailbox));
         }
     }
 
-    /** The instance has ended, and its queued and stashed {@link EffectMessage}s are gone. */
+    /** The instance has ended, and its queued and stashed effects are gone. */
     public void restarted() {
-        stashed.restarted();
+        activation.inbox.restarted();
         if (requests != null) {
             requests.releaseAll();
-        }
-        if (sender != null) {
-            sender.restarted();
-        }
-        if (reminders != null) {
-            reminders.restarted();
         }
     }
 
@@ -460,8 +447,8 @@ public final class ActorEffects {
 
     /** Called before an idle actor leaves memory, unlike one that stops or moves. */
     public void beforePassivation() {
-        if (isCurrent() && activation.parts.hasOpenCalls()) {
-            sender().calls().beforePassivation();
+        if (activation.parts.hasOpenCalls()) {
+            activation.run(() -> sender().calls().beforePassivation());
         }
         if (parkedRetries() > 0) {
             activation.system.wakeControl().observeClock();
@@ -478,6 +465,7 @@ public final class ActorEffects {
             reminders().onPassivation();
         }
         end(isMoving);
+        activation.host.setThrottled(false);
     }
 
     private void end(boolean isMoving) {
@@ -495,7 +483,7 @@ public final class ActorEffects {
             } else {
                 activation.failures.close(isMoving);
             }
-            activation.bookkeeping.close();
+
             activation.close();
         }
     }

@@ -6,7 +6,7 @@ import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Answer(@Nullable Object reply, @Nullable Throwable failure) {
     /** Decodes the stored answer to a request. */
-    static Answer of(Request known, EffectContext activation) {
+    static Answer of(Request known, Activation activation) {
         var reply = known.reply();
         var codecs = activation.type().codecs();
         var surroundings = activation.host.surroundings();
@@ -43,13 +43,13 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
     }
 
     /** Returns this answer with its failure marked, if the actor declares that as a refusal. */
-    Answer marked(EffectContext activation) {
+    Answer marked(Activation activation) {
         return failure == null
                 ? this
                 : new Answer(null, Refusals.mark(activation.type(), failure, activation.system.events()));
     }
 
-    StoredReply encode(boolean isCall, Fingerprint message, EffectContext activation) {
+    StoredReply encode(boolean isCall, Fingerprint message, Activation activation) {
         var codecs = activation.type().codecs();
         StoredReply.Encoder encoder = activation.host.persistence().state()::encode;
         if (failure != null) {

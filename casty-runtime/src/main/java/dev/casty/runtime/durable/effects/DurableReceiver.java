@@ -1,30 +1,29 @@
 package dev.casty.runtime.durable.effects;
 
-import dev.casty.ActorFailedException;
-import dev.casty.UnhandledMessageException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
-import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeduplicationTable;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts each delivery to a durable actor exactly once and in order. Confined to the actor's thread. */
 final class DurableReceiver {
-    private final EffectContext activation;
+    private final Activation activation;
     private final DeduplicationTable marks;
     private final StashedEffects stashed;
     private final ActivationTimer expiry;
 
-    DurableReceiver(EffectContext activation, StashedEffects stashed) {
+    DurableReceiver(Activation activation, StashedEffects stashed) {
         this.activation = activation;
         this.stashed = stashed;
         marks = activation.parts.marks();
@@ -33,31 +32,26 @@ final class DurableReceiver {
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */
     @Nullable
-    EffectMessage receive(DeliveredMessage delivered) {
+    Input receive(DeliveredMessage delivered) {
         long last = marks.last(delivered.sequence());
         if (delivered.delivery().crossesGenerations(activation.generation())) {
             delivered.rejectAsOfOtherGeneration();
         } else if (delivered.isClosing()) {
             close(delivered);
         } else if (delivered.number() <= last) {
-            activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
+            activation.whenDurable(delivered.replyEffect(null));
         } else if (delivered.number() <= marks.givenUp(delivered.sequence())) {
-            activation.host.persistence().effects().whenDurable(givenUp(delivered));
+            activation.whenDurable(givenUp(delivered));
         } else if (delivered.delivery().isGivenUp()) {
             marks.giveUp(delivered.sequence(), delivered.number());
-            activation.commitRefusal(givenUp(delivered));
-        } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
+            activation.writeRefusal(givenUp(delivered));
+        } else if (stashed.isEarly(delivered, last)) {
             delivered.rejectAsEarly();
         } else if (delivered.delivery().isToExisting()
                 && !activation.host.persistence().exists()) {
             // After earlier changes, because a deletion that isn't durable yet may still be undone.
-            activation
-                    .host
-                    .persistence()
-                    .effects()
-                    .whenDurable(HeldReply.failure(
-                            delivered,
-                            OutcomeCodec.missing(activation.path + ", and deliverToExisting doesn't create it")));
+            activation.whenDurable(HeldReply.failure(
+                    delivered, OutcomeCodec.missing(activation.path + ", and deliverToExisting doesn't create it")));
         } else {
             return new Incoming(delivered);
         }
@@ -73,7 +67,7 @@ final class DurableReceiver {
         activation.parts.closeSequence(
                 position.sequence(), position.mayHaveCopies(activation.generation()), activation.wallMillis());
         if (!marks.hasUnwritten()) {
-            activation.host.persistence().effects().whenDurable(request.replyEffect(null));
+            activation.whenDurable(request.replyEffect(null));
             return;
         }
         activation.bookkeeping.replyWhenDurable(request.replyEffect(null));
@@ -103,60 +97,59 @@ final class DurableReceiver {
         }
     }
 
-    private final class Incoming extends EffectMessage {
+    private final class Incoming extends ReceivedEffect {
         private final DeliveredMessage delivered;
 
         Incoming(DeliveredMessage delivered) {
-            super(Objects.requireNonNullElse(delivered.observed(), delivered.message()));
+            super(DurableReceiver.this.activation, delivered);
             this.delivered = delivered;
         }
 
         @Override
-        public boolean begin() {
-            return true;
+        public Way way() {
+            return Way.EFFECT;
         }
 
         @Override
-        public void complete(@Nullable Object result) {
-            marks.mark(delivered.sequence(), delivered.number());
-            activation.hold(delivered.replyEffect(null));
-            if (result != null) {
+        public void refuseWith(Receiver actor, Throwable cause) {
+            activation.reportRefused(message(), cause);
+        }
+
+        @Override
+        public Object stash(Object element) {
+            var terms =
+                    Objects.requireNonNullElseGet(delivered.delivery().terms(), () -> stashed.assumedTerms(message()));
+            return stashed.add(
+                    delivered.delivery().id(), false, Objects.requireNonNullElse(observed(), message()), terms);
+        }
+
+        @Override
+        public boolean hasPlaceInStash() {
+            return false;
+        }
+
+        @Override
+        public void complete(Receiver actor, Ending ending) {
+            if (ending instanceof Ending.Returned) {
+                marks.mark(delivered.sequence(), delivered.number());
+                activation.hold(delivered.replyEffect(null));
+            }
+            if (ending instanceof Ending.Replied(var result) && result != null) {
                 activation.system.discardedResult(activation.type(), message());
             }
         }
 
         @Override
-        public EffectMessage stash() {
-            var terms = delivered.delivery().terms();
-            var kept = stashed.add(
-                    delivered.delivery().id(),
-                    false,
-                    content(),
-                    terms != null ? terms : stashed.assumedTerms(message()));
-            complete(null);
-            return kept;
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
-                    + Descriptions.describe(cause);
-            delivered.fail(() -> cause instanceof UnhandledMessageException unhandled
-                    ? unhandled
-                    : new ActorFailedException(text, cause));
-        }
-
-        /** The refusal is final and depends on the state, so it waits for earlier changes like a reply. */
-        @Override
-        public void refused(Throwable refusal) {
-            delivered.markRefused();
-            delivered.notifyListenersOfRefusal(refusal);
-            activation.host.persistence().effects().whenDurable(HeldReply.refusal(delivered, refusal));
-        }
-
-        @Override
-        public Optional<String> deliveryId() {
-            return Optional.of(delivered.delivery().id());
+        public void ended(Receiver actor, Ending ending) {
+            var failure = ending.failure();
+            if (ending instanceof Ending.Refused(var refusal)) {
+                delivered.markRefused();
+                delivered.notifyListenersOfRefusal(refusal);
+                // The refusal is final and depends on the state, so it waits for earlier changes like a reply.
+                activation.whenDurable(HeldReply.refusal(delivered, refusal));
+            } else if (failure != null) {
+                delivered.fail(failureOf(actor, failure));
+            }
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.casty.runtime.durable.effects;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.EventLog;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -21,13 +21,13 @@ public final class EventEmitter {
     /** Longer than a reader's request may wait in the mailbox. */
     private static final long BACKLOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final EventType type;
     private final EventLog log;
     private final @Nullable StoredCopies copies;
     private final ActivationTimer backlogTrim;
 
-    EventEmitter(EffectContext activation) {
+    EventEmitter(Activation activation) {
         this.activation = activation;
         type = Objects.requireNonNull(activation.type().events(), "events");
         log = activation.parts.events();

@@ -6,7 +6,7 @@ import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.SkippedNumbers;
@@ -19,12 +19,12 @@ final class OnceAdmission {
     private static final String OUT_OF_REACH = "it has ids in a table of requests that this journal doesn't provide."
             + " Use the PostgresJournal without a wrapper, or copy its states with casty-journal";
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final RequestReceiver receiver;
     private final RequestTable table;
     private final RequestExpiry expiry;
 
-    OnceAdmission(EffectContext activation, RequestReceiver receiver) {
+    OnceAdmission(Activation activation, RequestReceiver receiver) {
         this.activation = activation;
         this.receiver = receiver;
         table = activation.parts.requests();
@@ -48,7 +48,7 @@ final class OnceAdmission {
         }
         if (known == null && receiver.ids.isRecent(request.tag.name())) {
             // The next attempt finds the row, so no reply has to be kept in memory.
-            receiver.whenDurable(request.ask.replyEffect(RequestStatus.PENDING));
+            activation.whenDurable(request.ask.replyEffect(RequestStatus.PENDING));
             return false;
         }
         return admits(request, known);
@@ -100,7 +100,7 @@ final class OnceAdmission {
             // The id is left out, because it is the client's text and may be a secret.
             var text = activation.path + " did not handle " + Descriptions.name(request.message()) + ": its "
                     + (isId ? "id" : "source and number") + " must be new, but belonged to a different message";
-            receiver.whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.CONFLICT, text)));
+            activation.whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.CONFLICT, text)));
         } else {
             activation.count(Count.REQUESTS_REPEATED);
             receiver.repeat(request, known);
@@ -121,9 +121,10 @@ final class OnceAdmission {
             var cause = skipped.causeOf(request.tag.number())
                     .map(each -> each.exception(activation.type().codecs(), activation.host.surroundings()))
                     .orElse(null);
-            receiver.whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.NO_REPLY, text, cause)));
+            activation.whenDurable(
+                    request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.NO_REPLY, text, cause)));
         } else if (activation.type().messages().replyOf(receiver.numberOf(request.message())) == void.class) {
-            receiver.whenDurable(request.ask.replyEffect(null));
+            activation.whenDurable(request.ask.replyEffect(null));
         } else {
             receiver.replyWithNone(
                     request, "it has already handled a later number of this source, and keeps only the latest reply");
@@ -157,13 +158,13 @@ final class OnceAdmission {
 
     /** Records a number of a source whose handler has thrown. */
     void failed(RequestMessage request, Throwable cause) {
-        if (request.tag.kind() == RequestTag.Kind.SOURCE && activation.isCurrent()) {
+        if (request.tag.kind() == RequestTag.Kind.SOURCE) {
             var refusal = StoredReply.refused(
                     cause,
                     activation.type().codecs(),
                     activation.host.persistence().state()::encode);
             new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number(), refusal);
-            activation.commitRefusal(null); // gives no state to a keyed actor that has none
+            activation.writeRefusal(null); // gives no state to a keyed actor that has none
         }
     }
 }

@@ -2,15 +2,14 @@ package dev.casty.runtime.durable.effects;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
@@ -33,27 +32,20 @@ final class ReminderRunner {
     /** Covers a time server's corrections and the skew between two nodes. */
     private static final long CLOCK_TOLERANCE_MILLIS = 300_000;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Reminders reminders;
     private final ActivationTimer timer;
-    /** A stashed reminder stays due in the state, and fires again after a restart. */
-    private final Set<Reminder> stashed = new HashSet<>();
 
     private final Set<String> firedInTurn = new HashSet<>();
-    private boolean isQueued;
+    private @Nullable Firing latest;
     private boolean hasJustFired;
     private boolean waitsForMailbox;
     private int parkedRetries;
 
-    ReminderRunner(EffectContext activation) {
+    ReminderRunner(Activation activation) {
         this.activation = activation;
         reminders = activation.parts.reminders();
         timer = new ActivationTimer(activation, this::fireNext);
-    }
-
-    void restarted() {
-        isQueued = false;
-        stashed.clear();
     }
 
     /** Whether the journal's wake time is enough to fire the next reminder on time. */
@@ -61,9 +53,13 @@ final class ReminderRunner {
         return !timer.isSet() || reminders.isWakePostponed();
     }
 
+    private boolean isQueued() {
+        return latest != null && latest.isQueued();
+    }
+
     /** Lets the actor be passivated if all of its due reminders are backing off, by setting a wake time for them. */
     void parkRetries() {
-        if (isQueued || reminders.isWakePostponed()) {
+        if (isQueued() || reminders.isWakePostponed()) {
             return;
         }
         long now = activation.wallMillis();
@@ -97,7 +93,7 @@ final class ReminderRunner {
 
     /** Queues the next due reminder, if it is the reminders' turn. */
     void fireNext() {
-        if (isQueued
+        if (isQueued()
                 || activation.isThrottled
                 || activation.host.status() != EffectHost.Status.RUNNING
                 || !activation.system.wakeControl().isOpen()) {
@@ -125,7 +121,7 @@ final class ReminderRunner {
         if (wait > 0) {
             timer.setWithin(wait);
         }
-        return wait <= 0 && !stashed.contains(reminder);
+        return wait <= 0 && !activation.inbox.contains(reminder); // a stashed reminder stays due in the state
     }
 
     /**
@@ -143,20 +139,9 @@ final class ReminderRunner {
 
     private void queue(Reminder due) {
         reminders.postponeWake(0);
-        Object message;
-        try {
-            message = due.message().decode(activation.type(), activation.host.surroundings());
-        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-            var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + due.name() + "'", e);
-            activation.system.events().publish(event, activation.type().actorClass());
-            activation.failures.failed(subjectOf(due), RetryPolicy.REMINDER, false, e);
-            timer.setWithin(0);
-            return;
-        }
-
-        isQueued = true;
         firedInTurn.add(due.name());
-        activation.host.enqueueFirst(new Firing(due, activation.host.observe(MessageInfo.Kind.TIMER, message), true));
+        latest = new Firing(due);
+        activation.inbox.offer(latest);
     }
 
     /** Moves repeating reminders back, in phase, if they were advanced while the clock was ahead. */
@@ -168,7 +153,7 @@ final class ReminderRunner {
                 .toList();
         if (!ahead.isEmpty()) {
             ahead.forEach(each -> reminders.skipTo(each, now));
-            activation.commit();
+            activation.write();
         }
     }
 
@@ -195,19 +180,13 @@ final class ReminderRunner {
         return Reminders.failureKey(reminder.name());
     }
 
-    private Subject subjectOf(Reminder reminder) {
-        return new Subject(keyOf(reminder), activation.path, reminder.message().simpleName());
-    }
-
     /** One firing of a reminder. As an effect, it learns whether the handler's change became durable. */
-    final class Firing extends EffectMessage implements DeferredEffect {
+    final class Firing extends InboxItem implements DeferredEffect {
         private final Reminder reminder;
-        private final boolean isFirstOffer;
 
-        Firing(Reminder reminder, Object content, boolean isFirstOffer) {
-            super(content);
+        Firing(Reminder reminder) {
+            super(ReminderRunner.this.activation, reminder, reminder.message().type());
             this.reminder = reminder;
-            this.isFirstOffer = isFirstOffer;
         }
 
         Instant scheduledTime() {
@@ -222,65 +201,92 @@ final class ReminderRunner {
         }
 
         @Override
-        public boolean begin() {
-            isQueued &= !isFirstOffer;
-            hasJustFired = true;
-            stashed.remove(reminder);
-            return activation.isCurrent() && reminders.take(reminder);
+        protected Subject subject() {
+            return new Subject(
+                    keyOf(reminder), activation.path, reminder.message().simpleName());
         }
 
-        /** The first offer is never dropped, because the next reminder is queued only after {@link #begin}. */
+        /** Each tick is an effect of its own. */
+        @Override
+        public String effectId() {
+            return keyOf(reminder) + "@" + reminder.dueMillis();
+        }
+
+        @Override
+        protected boolean isPending() {
+            return reminders.contains(reminder);
+        }
+
+        @Override
+        protected boolean waitsHere() {
+            return false;
+        }
+
+        @Override
+        protected Object decode() {
+            var message = reminder.message().decode(activation.type(), activation.host.surroundings());
+            return activation.host.observe(MessageInfo.Kind.TIMER, message);
+        }
+
+        @Override
+        protected void undecodable(RuntimeException cause) {
+            var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + reminder.name() + "'", cause);
+            activation.system.events().publish(event, activation.type().actorClass());
+            activation.inbox.remove(reminder);
+            count(cause, RetryPolicy.REMINDER, false);
+            timer.setWithin(0);
+        }
+
+        /** The reminder is taken before its handler runs, which may set it again. */
+        @Override
+        public boolean admit() {
+            hasJustFired = true;
+            latest = latest == this ? null : latest;
+            return super.admit() && reminders.take(reminder);
+        }
+
+        /** A queued firing is never dropped, because the next reminder is queued only after {@link #admit}. */
         @Override
         public boolean discardIfCanceled() {
-            boolean isCanceled = !isFirstOffer && !reminders.contains(reminder);
+            boolean isCanceled = isStashed() && !isPending();
             if (isCanceled) {
-                stashed.remove(reminder);
+                activation.inbox.remove(reminder);
             }
             return isCanceled;
         }
 
         @Override
-        public void complete(@Nullable Object result) {
+        protected void consume() {
             activation.hold(this);
         }
 
         @Override
-        public EffectMessage stash() {
+        public Object stash(Object element) {
             reminders.putBack(reminder);
-            stashed.add(reminder);
-            activation.hold(this);
-            return new Firing(reminder, content(), false);
+            consume();
+            return super.stash(element);
         }
+
+        /** The failures are forgotten only when the change is durable. */
+        @Override
+        protected void handled() {}
 
         @Override
-        public void failed(Throwable cause) {
-            attemptFailed(cause, RetryPolicy.aborts(message(), activation.type(), cause));
-        }
-
-        @Override
-        public void refused(Throwable refusal) {
-            attemptFailed(DeclaredRefusal.unwrap(refusal), true);
-        }
-
-        private void attemptFailed(Throwable cause, boolean isLast) {
+        protected void failed(Throwable cause, boolean isRefusal) {
             var terms = reminder.message().terms();
-            var policy = RetryPolicy.REMINDER.with(
-                    terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type()));
-
-            var attempts = activation.failures.failed(subjectOf(reminder), policy, isLast, cause);
-            if (attempts.isExhausted()) {
-                deadLetter(Descriptions.withRootCause(cause), attempts.total());
-            }
+            var settings = terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type());
+            count(cause, RetryPolicy.REMINDER.with(settings), isFinal(cause, isRefusal));
         }
 
         /** A tick is reported but not kept, since a series that always fails would fill the state. */
-        private void deadLetter(String cause, int attempts) {
-            activation.failures.clear(keyOf(reminder));
+        @Override
+        protected void giveUp(Throwable failure, int attempts) {
+            var cause = Descriptions.withRootCause(failure);
             reminders.take(reminder);
             var outcome = reminder.intervalMillis() == 0
                     ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause, attempts)
                     : "this tick is skipped";
-            activation.commit(activation.deadLetter(
+            activation.write(activation.deadLetter(
                     activation.path,
                     message(),
                     "the retry policy of the reminder '" + reminder.name() + "' allows no further attempt, and "
@@ -298,7 +304,7 @@ final class ReminderRunner {
         @Override
         public void refuse(String reason, Throwable cause) {
             if (cause instanceof JournalException) {
-                activation.failures.missed(subjectOf(reminder), cause);
+                activation.failures.missed(subject(), cause);
             }
         }
 

@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.effects;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
@@ -23,10 +23,10 @@ public final class ReminderSchedule {
     /** The name suffix of a due reminder that still has to fire after the start hook has replaced it. */
     private static final String OVERDUE = " (overdue)";
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Reminders reminders;
 
-    ReminderSchedule(EffectContext activation) {
+    ReminderSchedule(Activation activation) {
         this.activation = activation;
         reminders = activation.parts.reminders();
     }

@@ -6,8 +6,8 @@ import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.outbox.CallPeer;
 import dev.casty.runtime.durable.effects.repair.EffectIds;
@@ -35,7 +35,7 @@ final class ReplyAnnouncer {
     /** The time that a caller has to fetch and release a reply before it is reminded. */
     private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final RequestTable table;
     private final Map<String, Announcement> byKey = new HashMap<>();
     private final Map<String, Caller> callers = new HashMap<>();
@@ -47,7 +47,7 @@ final class ReplyAnnouncer {
         int started;
     }
 
-    ReplyAnnouncer(EffectContext activation) {
+    ReplyAnnouncer(Activation activation) {
         this.activation = activation;
         table = activation.parts.requests();
     }
@@ -58,7 +58,7 @@ final class ReplyAnnouncer {
             hasResumed = true;
             var keys = table.calls().unannounced();
             if (!keys.isEmpty()) {
-                activation.commitThen(() -> keys.forEach(this::announce)); // a merge may not be durable yet
+                activation.afterWrite(() -> keys.forEach(this::announce)); // a merge may not be durable yet
             }
         }
     }
@@ -113,7 +113,7 @@ final class ReplyAnnouncer {
         }
         if (!table.calls().hasUnannounced()) {
             table.writeSoon(); // resets the wake time
-            activation.commit();
+            activation.write();
         }
     }
 

@@ -2,8 +2,9 @@ package dev.casty.runtime.durable.effects;
 
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.RetentionClock;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.parts.RequestTable;
@@ -34,13 +35,13 @@ final class RequestExpiry {
     /** An idle actor is woken at most this often for its expired replies. */
     private static final long MAX_GRACE_MILLIS = TimeUnit.HOURS.toMillis(6);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final RequestTable table;
     private final RequestIds ids;
     private final RetentionClock clock;
     private final ActivationTimer timer;
 
-    RequestExpiry(EffectContext activation, RequestIds ids) {
+    RequestExpiry(Activation activation, RequestIds ids) {
         this.activation = activation;
         this.ids = ids;
         table = activation.parts.requests();
@@ -97,7 +98,8 @@ final class RequestExpiry {
     }
 
     private boolean keepsAllIds() {
-        return activation.type().hasLosslessDefaults() && !activation.type().hasRequestCount();
+        return Policy.of(activation.type()).keepsAllRequestIds()
+                && !activation.type().hasRequestCount();
     }
 
     /** Whether a new id has to wait until an older one expires. */
@@ -172,10 +174,10 @@ final class RequestExpiry {
         boolean isStale =
                 table.hasStaleReplies() && table.staleSinceMillis() + graceMillis() <= activation.wallMillis();
         if (isStale) {
-            activation.host.persistence().snapshotAtEnd();
+            activation.host.turn().snapshotAtEnd();
         }
         if (hasExpired || isStale) {
-            activation.commit();
+            activation.write();
         }
         schedule();
     }

@@ -3,8 +3,8 @@ package dev.casty.runtime.durable.effects;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.durable.RequestLookups;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.RequestRows;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
@@ -22,11 +22,11 @@ final class RequestIds {
 
     private static final long TRIM_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final @Nullable RequestLookups lookups;
     private @Nullable ActivationTimer trim;
 
-    RequestIds(EffectContext activation) {
+    RequestIds(Activation activation) {
         this.activation = activation;
         lookups = activation.host.persistence().lookups();
     }

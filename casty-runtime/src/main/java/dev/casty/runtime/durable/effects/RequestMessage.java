@@ -1,19 +1,19 @@
 package dev.casty.runtime.durable.effects;
 
-import dev.casty.ActorFailedException;
 import dev.casty.MailboxFullException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
-import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.context.EffectContext;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.CallReplies;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unlike a delivery, it is stashed only in memory and stays unconfirmed. A stashed call would otherwise be handled
  * after its compensation.
  */
-public final class RequestMessage extends EffectMessage {
+public final class RequestMessage extends ReceivedEffect {
     // The two lowest bits of a stamp.
     private static final int DEFERRED = 1;
     private static final int STAGE = 2;
@@ -42,11 +42,7 @@ public final class RequestMessage extends EffectMessage {
     final RequestTag tag;
     final Fingerprint.OfMessage content;
 
-    /** The latest attempt, which gets the reply. */
-    Ask ask;
-
     private final RequestReceiver receiver;
-    private final EffectContext activation;
     private final long arrivalNanos;
 
     /** Non-zero once the handler has taken a {@code ReplyTo}. */
@@ -59,11 +55,9 @@ public final class RequestMessage extends EffectMessage {
     private @Nullable Request stored;
 
     RequestMessage(
-            RequestReceiver receiver, EffectContext activation, Ask ask, String key, Fingerprint.OfMessage content) {
-        super(Objects.requireNonNullElse(ask.observed(), ask.message()));
+            RequestReceiver receiver, Activation activation, Ask ask, String key, Fingerprint.OfMessage content) {
+        super(activation, ask);
         this.receiver = receiver;
-        this.activation = activation;
-        this.ask = ask;
         this.key = key;
         this.content = content;
         tag = Objects.requireNonNull(ask.tag(), "tag");
@@ -92,11 +86,16 @@ public final class RequestMessage extends EffectMessage {
     // ---- for the handler
 
     /** Whether this is a call rather than a {@code once} request. */
-    public boolean isCall() {
+    boolean isCall() {
         return ask instanceof DeliveredMessage;
     }
 
-    /** Implements {@link dev.casty.ActorContext#requestId}. */
+    @Override
+    public Way way() {
+        return isCall() ? Way.CALL : Way.ONCE;
+    }
+
+    @Override
     public Optional<String> requestId() {
         return switch (tag.kind()) {
             case ID -> Optional.of(tag.name());
@@ -106,11 +105,13 @@ public final class RequestMessage extends EffectMessage {
     }
 
     /** Sets the reply, unless there already is one. */
-    public void reply(@Nullable Object reply) {
+    @Override
+    public void replyWith(Receiver actor, @Nullable Object reply) {
         answer(new Answer(reply, null));
     }
 
-    public void refuse(Throwable cause) {
+    @Override
+    public void refuseWith(Receiver actor, Throwable cause) {
         answer(new Answer(null, cause));
     }
 
@@ -124,22 +125,17 @@ public final class RequestMessage extends EffectMessage {
         return Objects.requireNonNull(stored, "stored");
     }
 
-    /** Forgets the reply and the {@code ReplyTo} of a handler that has been rolled back. */
+    @Override
     public void rolledBack() {
         stamp = 0;
         answer = null;
-    }
-
-    /** Notes that the handler has returned without the reply that the message requires. */
-    public void leftUnanswered() {
-        reply(receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"));
     }
 
     private void answer(Answer given) {
         answer = answer == null ? given : answer;
     }
 
-    /** Returns the handle for a reply that may follow after the handler has returned. */
+    @Override
     public StoredReplyTo replyTo() {
         return replyTo(DEFERRED);
     }
@@ -166,7 +162,8 @@ public final class RequestMessage extends EffectMessage {
     }
 
     /** Replies when a stage completes. Its failure refuses a call only if the handler's policy excludes a retry. */
-    public void replyWhenDone(CompletionStage<?> stage) {
+    @Override
+    public void runsUntil(CompletionStage<?> stage) {
         var replyTo = replyTo(STAGE);
         receiver.stageBegan(replyTo.stamp());
         stage.whenComplete((reply, failure) -> {
@@ -211,7 +208,7 @@ public final class RequestMessage extends EffectMessage {
     }
 
     @Override
-    public boolean begin() {
+    public boolean admit() {
         stamp = 0;
         answer = null;
         isHandling = !wasStashed || receiver.unstashed(this);
@@ -222,12 +219,30 @@ public final class RequestMessage extends EffectMessage {
     }
 
     @Override
-    public void complete(@Nullable Object result) {
-        isHandling = false;
-        if (answer != null && answer.failure() != null) {
-            activation.host.persistence().refused();
+    public void complete(Receiver actor, Ending ending) {
+        boolean abortsTransaction =
+                ending instanceof Ending.Unanswered && activation.host.turn().isInTransaction();
+        if (abortsTransaction) {
+            ask.complete(actor, ending);
+        } else if (!(ending instanceof Ending.Stashed || ending instanceof Ending.Unhandled)) {
+            answer = answer == null && stamp == 0 ? answerFor(ending) : answer;
+            if (answer != null && answer.failure() != null) {
+                activation.host.turn().recordsRefusal();
+            }
+            store(answer);
         }
-        store(answer == null && stamp == 0 ? new Answer(result, null) : answer);
+    }
+
+    private Answer answerFor(Ending ending) {
+        return switch (ending) {
+            case Ending.Replied(var reply) -> new Answer(reply, null);
+            case Ending.Refused(var cause) -> new Answer(null, cause);
+            case Ending.Unanswered unanswered ->
+                new Answer(
+                        receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"),
+                        null);
+            default -> new Answer(null, null);
+        };
     }
 
     /** Adds the request to the current change. The answer is null if the reply is pending. */
@@ -247,52 +262,54 @@ public final class RequestMessage extends EffectMessage {
     }
 
     @Override
-    public EffectMessage stash() {
+    public Object stash(Object element) {
         isHandling = false;
         wasStashed = true;
-        ask.markStashed();
+        ask.stash(element);
         receiver.stashed(this);
         return this;
     }
 
     @Override
-    public void afterCommit() {
-        receiver.handling(null);
-        if (tag.kind() == RequestTag.Kind.SOURCE
-                && activation.isCurrent()
-                && activation.host.persistence().isTombstone()) {
-            receiver.deleted(); // the request was refused, so its mark must expire
-            activation.commit();
-        }
+    public boolean hasPlaceInStash() {
+        return wasStashed;
     }
 
     @Override
-    public void failed(Throwable cause) {
+    public boolean endsWithInstance() {
+        return true;
+    }
+
+    @Override
+    public void ended(Receiver actor, Ending ending) {
         isHandling = false;
-        receiver.failed(this, cause);
-        if (ask instanceof DeliveredMessage && !ask.isDone() && activation.isCurrent() && aborts(cause)) {
-            // The refusal is committed, or another copy of the call could succeed after its sender was told otherwise.
-            store(new Answer(null, cause));
-            activation.commitRefusal(null);
-            return;
+        receiver.handling(null);
+        var failure = ending instanceof Ending.Refused ? null : ending.failure();
+        if (failure != null && !activation.test(() -> storeFailure(failure))) {
+            // Whether a handler fails depends on the state, so the failure waits for earlier changes like a reply.
+            activation.whenDurable(HeldReply.failure(ask, failureOf(actor, failure)));
+        } else if (tag.kind() == RequestTag.Kind.SOURCE
+                && activation.host.persistence().isTombstone()) {
+            activation.run(() -> {
+                receiver.deleted(); // the request was refused, so its mark must expire
+                activation.write();
+            });
         }
-        var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
-                + Descriptions.describe(cause);
-        // Whether a handler fails depends on the state, so the failure waits for earlier changes like a reply.
-        receiver.whenDurable(HeldReply.failure(
-                ask,
-                () -> cause instanceof UnhandledMessageException unhandled
-                        ? unhandled
-                        : new ActorFailedException(text, cause)));
+    }
+
+    /** Returns whether the failure refuses a call. That is committed, or another copy could succeed after its sender was told otherwise. */
+    private boolean storeFailure(Throwable cause) {
+        receiver.failed(this, cause);
+        boolean refuses = isCall() && !ask.isDone() && aborts(cause);
+        if (refuses) {
+            store(new Answer(null, cause));
+            activation.writeRefusal(null);
+        }
+        return refuses;
     }
 
     private boolean aborts(Throwable cause) {
         return !(cause instanceof JournalException || cause instanceof UnhandledMessageException || isOverLimit)
                 && RetryPolicy.aborts(message(), activation.type(), cause);
-    }
-
-    @Override
-    public Optional<String> deliveryId() {
-        return Optional.ofNullable(ask.delivery()).map(DeliveryPosition::id);
     }
 }

@@ -15,8 +15,8 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.Fingerprint;
@@ -49,7 +49,7 @@ final class RequestReceiver {
     final RequestExpiry expiry;
     final ReplyAnnouncer announcer;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final StashedEffects stashedDeliveries;
     private final RequestTable table;
     private final OnceAdmission once;
@@ -65,7 +65,7 @@ final class RequestReceiver {
 
     private @Nullable RequestMessage current;
 
-    RequestReceiver(EffectContext activation, StashedEffects stashedDeliveries) {
+    RequestReceiver(Activation activation, StashedEffects stashedDeliveries) {
         this.activation = activation;
         this.stashedDeliveries = stashedDeliveries;
         table = activation.parts.requests();
@@ -169,7 +169,7 @@ final class RequestReceiver {
             call.rejectAsOfOtherGeneration();
         } else if (kind == RequestTag.Kind.INQUIRY || call.number() <= last) {
             repeat(request, table.get(request.key));
-        } else if (call.previous() > last || stashedDeliveries.holdsBack(call.delivery())) {
+        } else if (stashedDeliveries.isEarly(call, last)) {
             call.rejectAsEarly();
         } else if (kind == RequestTag.Kind.WITHDRAWAL) {
             return withdraw(request, call);
@@ -211,7 +211,7 @@ final class RequestReceiver {
                     expiry.ofWithdrawal(),
                     request.fingerprint(),
                     StoredReply.none(status.text())));
-            activation.commitRefusal(call.replyEffect(status));
+            activation.writeRefusal(call.replyEffect(status));
         }
         return false;
     }
@@ -227,7 +227,7 @@ final class RequestReceiver {
             awaitAgain(request, known);
         } else {
             try {
-                whenDurable(Answer.of(known, activation).sendTo(request.ask));
+                activation.whenDurable(Answer.of(known, activation).sendTo(request.ask));
             } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
                 fail(request.ask, "can't read its stored reply to", e);
             }
@@ -238,11 +238,11 @@ final class RequestReceiver {
     private void awaitAgain(RequestMessage request, Request pending) {
         var caller = request.callerFor(pending.stamp());
         if (caller.isEmpty() || caller.equals(pending.caller()) || RequestTag.isAddress(pending.caller())) {
-            awaitReply(request, pending, this::whenDurable);
+            awaitReply(request, pending, activation::whenDurable);
         } else {
             table.setCaller(pending, caller);
             table.writeSoon();
-            awaitReply(request, pending.withCaller(caller), activation::commit);
+            awaitReply(request, pending.withCaller(caller), activation::write);
         }
     }
 
@@ -262,7 +262,7 @@ final class RequestReceiver {
     }
 
     void replyWithNone(RequestMessage request, String reason) {
-        whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
+        activation.whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
     }
 
     void rejectAsFull(Ask ask, String content) {
@@ -311,7 +311,6 @@ final class RequestReceiver {
     }
 
     void failed(RequestMessage request, Throwable cause) {
-        current = null;
         stashed.remove(request);
         once.failed(request, cause);
     }
@@ -328,11 +327,12 @@ final class RequestReceiver {
     boolean unstashed(RequestMessage request) {
         if (!stashed.remove(request)) {
             return false;
-        } else if (request.isExpired() || !activation.isCurrent()) {
-            askAgain(request.ask);
-            return false;
         }
-        return admits(request);
+        Boolean isNew = request.isExpired() ? null : activation.call(() -> admits(request));
+        if (isNew == null) {
+            askAgain(request.ask);
+        }
+        return isNew != null && isNew;
     }
 
     // ---- later replies
@@ -350,8 +350,7 @@ final class RequestReceiver {
     void answerFromAnyThread(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
         var answer = new Answer(reply, failure);
         var holder = EffectHolder.current();
-        if (holder != null && activation.host.isOnOwnThread() && activation.isCurrent()) {
-            answer(request, answer);
+        if (holder != null && activation.host.isOnOwnThread() && activation.run(() -> answer(request, answer))) {
             return;
         }
         var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, answer)));
@@ -363,17 +362,18 @@ final class RequestReceiver {
     }
 
     private void answerInTurn(StoredReplyTo request, Answer answer) {
-        if (!activation.isCurrent()) {
+        boolean isStored = activation.run(() -> {
+            try {
+                answer(request, answer);
+            } catch (RuntimeException e) { // from a codec
+                answer(request, new Answer(null, e));
+            }
+            activation.write();
+        });
+        if (!isStored) {
             deadLetter(answer, "the activation that received the request has ended")
                     .release();
-            return;
         }
-        try {
-            answer(request, answer);
-        } catch (RuntimeException e) { // from a codec
-            answer(request, new Answer(null, e));
-        }
-        activation.commit();
     }
 
     /** Stores the reply to a pending request, as part of the current change. */
@@ -429,15 +429,6 @@ final class RequestReceiver {
     RequestStatus noReply(Object message, String reason) {
         var text = activation.path + " has no reply to " + Descriptions.name(message) + ": " + reason;
         return new RequestStatus(RequestStatus.Kind.NO_REPLY, text);
-    }
-
-    void whenDurable(DeferredEffect effect) {
-        var effects = activation.host.persistence().effects();
-        if (effects.isInTransaction()) {
-            effects.hold(effect);
-        } else {
-            effects.whenDurable(effect);
-        }
     }
 
     int numberOf(Object message) {

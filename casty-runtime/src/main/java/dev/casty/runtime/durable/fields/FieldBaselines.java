@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Keeps an encoded copy of each field as of the last commit, from which a handler's changes are rolled back without a
- * new instance and without reading the journal. Only actors that can refuse by throwing have one. Confined to the
+ * new instance and without reading the journal. Only actors that may be rolled back in place have one. Confined to the
  * actor's thread.
  *
  * <p>A tracked collection is kept as a whole value and the edits that followed. It is encoded again when the edits have

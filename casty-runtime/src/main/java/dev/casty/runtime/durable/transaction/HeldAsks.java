@@ -7,6 +7,10 @@ import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
@@ -16,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +34,8 @@ final class HeldAsks {
     private static final String BEFORE_REFUSED_POSITION = ";refused=";
 
     private final Holds holds;
-    private final HeldActor actor;
+    private final Turn turn;
+    private final Supplier<ActorEffects> effects;
     private final Attempt attempt;
     private final long deadlineNanos;
 
@@ -43,23 +49,6 @@ final class HeldAsks {
     private final List<RequestMessage> answered = new ArrayList<>(1);
 
     private @Nullable Throwable refusal;
-
-    /** An exception from a handler, as opposed to one from the runtime. */
-    static final class HandlerFailure extends Exception {
-        private static final long serialVersionUID = 1;
-
-        HandlerFailure(Object message, Throwable cause) {
-            super("failed while handling " + Descriptions.name(message), cause, false, false);
-        }
-
-        String text() {
-            return Objects.requireNonNull(getMessage(), "message");
-        }
-
-        Throwable cause() {
-            return Objects.requireNonNull(getCause(), "cause");
-        }
-    }
 
     /** Receives the answer to one ask. */
     private final class Answer implements RequestAttempt.Caller {
@@ -84,9 +73,10 @@ final class HeldAsks {
         }
     }
 
-    HeldAsks(Holds holds, HeldActor actor, Attempt attempt, long deadlineNanos) {
+    HeldAsks(Holds holds, Turn turn, Supplier<ActorEffects> effects, Attempt attempt, long deadlineNanos) {
         this.holds = holds;
-        this.actor = actor;
+        this.turn = turn;
+        this.effects = effects;
         this.attempt = attempt;
         this.deadlineNanos = deadlineNanos;
     }
@@ -95,22 +85,20 @@ final class HeldAsks {
         return handlersRun;
     }
 
-    boolean hasRefused() {
-        return refusal != null;
-    }
-
-    StepResult handle(Object content) throws HandlerFailure {
+    StepResult handle(Object content) {
         var answer = new Answer();
         var ask = newAsk(content, idAt(count++), answer);
-        if (actor.persistence().isDeleting()) {
+        if (turn.isDeleting()) {
             return new Failed(Kind.PERMANENT, describe(ask, "has deleted its state earlier in the transaction"), null);
         }
         var request = attempt.hasId() ? admit(ask) : null;
         boolean runs = request != null || !attempt.hasId();
-        if (runs) {
-            invoke(ask, request);
+        if (runs && run(request == null ? ask : request) instanceof Ending.Failed(var cause)) {
+            var text = turn.actor().path() + " failed while handling " + Descriptions.name(ask.message()) + ": "
+                    + Descriptions.describe(cause);
+            return new Failed(Kind.PERMANENT, text, cause);
         }
-        actor.persistence().effects().releaseAnswerTo(ask);
+        turn.persistence().effects().releaseAnswerTo(ask);
         if (runs && answer.failure != null) {
             refusal = request == null ? OutcomeCodec.decodeRefusal(answer.failure) : request.refusal();
         }
@@ -138,14 +126,14 @@ final class HeldAsks {
 
     private RequestAttempt newAsk(Object content, String id, Answer answer) {
         var tag = new RequestTag(RequestTag.Kind.ID, id, attempt.retryMillis());
-        return new RequestAttempt(content, actor.endpoint(), tag, holds.system.eventBus(), answer);
+        return new RequestAttempt(content, turn.actor(), tag, holds.system.eventBus(), answer);
     }
 
     /** Returns null if the ask has been answered without a handler. */
     private @Nullable RequestMessage admit(RequestAttempt ask) {
         lookUp(ask);
 
-        var request = (RequestMessage) actor.effects().receive(ask);
+        var request = effects.get().receiveRequest(ask);
         if (request != null) {
             answered.add(request);
         }
@@ -153,7 +141,7 @@ final class HeldAsks {
     }
 
     private void lookUp(RequestAttempt ask) {
-        var lookups = actor.persistence().lookups();
+        var lookups = turn.persistence().lookups();
         var done = new CompletableFuture<Boolean>();
         if (lookups != null
                 && lookups.mustWait(ask, () -> done.complete(true))
@@ -162,27 +150,16 @@ final class HeldAsks {
         }
     }
 
-    private void invoke(RequestAttempt ask, @Nullable RequestMessage request) throws HandlerFailure {
+    private Ending run(Input input) {
         handlersRun++;
-        var observed = ask.observed();
+        var observed = input.observed();
         var running = observed == null ? null : observed.begun();
-        Throwable thrown = null;
-        try {
-            if (request != null) {
-                request.begin();
-            }
-            actor.invoke(ask, request);
-        } catch (Throwable e) {
-            thrown = e;
-            throw new HandlerFailure(ask.message(), e);
-        } finally {
-            if (request != null) {
-                request.afterCommit();
-            }
-            if (observed != null) {
-                observed.ended(running, thrown);
-            }
+        input.admit();
+        var ending = turn.run(input);
+        if (observed != null) {
+            observed.ended(running, ending instanceof Ending.Failed(var cause) ? cause : null);
         }
+        return ending;
     }
 
     private StepResult resultOf(RequestAttempt ask, Answer answer) {
@@ -208,7 +185,7 @@ final class HeldAsks {
     }
 
     private String describe(RequestAttempt ask, String reason) {
-        return actor.endpoint().path() + " did not handle " + Descriptions.name(ask.message()) + ": it " + reason;
+        return turn.actor().path() + " did not handle " + Descriptions.name(ask.message()) + ": it " + reason;
     }
 
     /** Returns what was stored under the transaction's id before this attempt. May block. */
@@ -219,11 +196,11 @@ final class HeldAsks {
     private boolean isStored(String id) {
         var probe = newAsk(this, id, new Answer());
         lookUp(probe);
-        return actor.effects().isKnown(probe);
+        return effects.get().isKnown(probe);
     }
 
     /** Stores the answers again after a rollback, so that a repetition takes the same way to the refusal. */
     void commitAnswers() {
-        actor.effects().commitAnswers(attempt.requestId(), answered, this::refusedIdAt);
+        effects.get().commitAnswers(attempt.requestId(), answered, this::refusedIdAt);
     }
 }

@@ -2,8 +2,11 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
@@ -13,16 +16,17 @@ import dev.casty.runtime.storage.commit.StagingJournal;
 import dev.casty.transaction.TransactionAbortedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a participant during a {@link Hold}. To the actor's {@link Persistence}, the whole transaction is one handler. Its
- * changes are encoded only when it is prepared, so an earlier abort is an ordinary rollback, and a later one an ordinary failed
- * write. Confined to the actor's thread.
+ * The state of a participant during a {@link Hold}, which is one {@link Turn}. Its changes are encoded only when it is prepared, so an
+ * earlier abort is an ordinary rollback, and a later one reads the state again. Confined to the actor's thread.
  */
 final class HeldState {
-    private final HeldActor actor;
+    private final Turn turn;
     private final Persistence persistence;
     private final Waits waits;
     private final long deadlineNanos;
@@ -33,23 +37,18 @@ final class HeldState {
 
     private Phase phase = Phase.ENDED;
 
-    /** Whether the handlers' changes and effects have been discarded, which ends the handler. */
-    private boolean isRolledBack;
-
-    private boolean needsNewInstance;
-
     private enum Phase {
         RUNNING,
         PREPARED,
         ENDED
     }
 
-    HeldState(Holds holds, HeldActor actor, Attempt attempt, long deadlineNanos) {
-        this.actor = actor;
+    HeldState(Holds holds, Turn turn, Supplier<ActorEffects> effects, Attempt attempt, long deadlineNanos) {
+        this.turn = turn;
         this.deadlineNanos = deadlineNanos;
-        persistence = actor.persistence();
+        persistence = turn.persistence();
         waits = holds.waits;
-        asks = new HeldAsks(holds, actor, attempt, deadlineNanos);
+        asks = new HeldAsks(holds, turn, effects, attempt, deadlineNanos);
     }
 
     boolean hasEnded() {
@@ -71,15 +70,14 @@ final class HeldState {
             persistence.awaitWrites();
             var failure = persistence.settle();
             if (failure != null) {
-                actor.fail(failure);
+                turn.actor().failed(new ActorFailure(failure, null), false);
                 return unavailable(failure);
             }
             persistence.awaitWrites(); // settling may have appended a snapshot
         } catch (JournalException e) { // the actor settles that after this message
             return unavailable(e);
         }
-        persistence.begin();
-        persistence.effects().setInTransaction(true);
+        turn.beginTransaction();
         phase = Phase.RUNNING;
         return null;
     }
@@ -90,10 +88,10 @@ final class HeldState {
             result = performNow(step);
         } catch (JournalException e) {
             result = unavailable(e);
-        } catch (HeldAsks.HandlerFailure e) {
-            result = fail(e.text(), e.cause());
+
         } catch (RuntimeException e) { // from a codec, or from a @SaveState or @View method
-            result = fail("failed in a transaction", e);
+            fail(e);
+            result = new Failed(Kind.PERMANENT, path() + " failed in a transaction: " + Descriptions.describe(e), e);
         }
         if (result instanceof Failed failed && failed.kind() != Kind.REFUSED) {
             abort();
@@ -101,7 +99,7 @@ final class HeldState {
         return result;
     }
 
-    private StepResult performNow(Step step) throws HeldAsks.HandlerFailure {
+    private StepResult performNow(Step step) {
         if (step instanceof Step.End(var outcome)) {
             end(outcome);
             return StepResult.DONE;
@@ -111,7 +109,7 @@ final class HeldState {
         return switch (step) {
             case Step.Handle(var content) -> asks.handle(content);
             case Step.Confirm() -> confirm();
-            case Step.Prepare() -> prepare(() -> persistence.stageChanges(actor.instance(), staged::add));
+            case Step.Prepare() -> prepare(() -> turn.prepare(staged::add));
             case Step.PrepareAnswers() -> prepare(this::stageAnswers);
             default -> StepResult.DONE;
         };
@@ -136,7 +134,7 @@ final class HeldState {
         var confirmed = confirm();
         if (confirmed.hasRun()) {
             stage.run();
-            if (actor.journal() instanceof StagingJournal fenced) {
+            if (persistence.journal() instanceof StagingJournal fenced) {
                 staged.replaceAll(each -> await(fenced.stage(each)));
             }
         }
@@ -181,75 +179,61 @@ final class HeldState {
         }
     }
 
-    /** Returns false if the hold has ended already. */
-    private boolean leave() {
-        boolean wasHeld = phase != Phase.ENDED;
-        phase = Phase.ENDED;
-        persistence.effects().setInTransaction(false);
-        return wasHeld;
-    }
-
     private void commit() {
-        leave();
-        staged.forEach(each -> each.receipt().safe());
-        var parts = persistence.state().partsIfAny();
-        if (parts != null && hasEntries()) {
-            actor.wakeAt(parts.wakeMillis()); // again, because a poll may have preceded the commit
-        }
-        if (!isRolledBack) {
-            persistence.endWithoutChanges();
-        } else if (needsNewInstance) {
-            actor.replaceInstance(aborted());
-        }
+        phase = Phase.ENDED;
+        turn.endTransaction(() -> {
+            staged.forEach(each -> each.receipt().safe());
+            var parts = persistence.state().partsIfAny();
+            if (parts != null && hasEntries()) {
+                turn.actor()
+                        .wakeAt(
+                                parts.wakeMillis(),
+                                persistence.journal()); // again, because a poll may have preceded the commit
+            }
+        });
     }
 
     /** Treats the entries like any write without a response: the journal settles their outcome before the state is read again. */
     private void recover() {
-        leave();
         var cause = new JournalUnavailableException("the outcome of a transaction is unknown", null);
-        var failure = discard(cause);
-        actor.fail(failure == null ? cause : failure);
+        dropEntries(cause);
+        turn.fail(cause);
+        turn.actor().failed(new ActorFailure(Objects.requireNonNullElse(persistence.settle(), cause), null), false);
     }
 
     private void abort() {
-        if (!leave()) {
+        if (phase == Phase.ENDED) {
             return;
-        } else if (hasEntries()) {
-            discard(new JournalException("its transaction was aborted"));
-            needsNewInstance = true;
-        } else if (!isRolledBack) {
-            rollBack();
         }
-        if (needsNewInstance) {
-            actor.replaceInstance(aborted());
-        }
-    }
-
-    private void rollBack() {
-        isRolledBack = true;
-        // Timers and transient fields are not rolled back in place, which is only right for a handler that has refused.
-        needsNewInstance = asks.handlersRun() > 0
-                && !(asks.handlersRun() == 1 && asks.hasRefused() && actor.rollBackInPlace(aborted()));
-        if (needsNewInstance) {
-            persistence.abort(aborted());
+        phase = Phase.ENDED;
+        if (hasEntries()) {
+            dropEntries(new JournalException("its transaction was aborted"));
+            turn.abortPrepared(aborted());
         } else {
-            persistence.endWithoutChanges();
+            rollBack();
+            turn.endTransaction(() -> {});
         }
     }
 
-    /** Returns the failure of the entries, if there are any. */
-    private @Nullable JournalException discard(JournalException cause) {
+    /** The turn is over already if a handler has failed, or if it has been rolled back to store the answers. */
+    private void rollBack() {
+        if (asks.handlersRun() > 0 && persistence.effects().isHolding()) {
+            turn.rollBackTransaction(aborted());
+        }
+    }
+
+    private void dropEntries(JournalException cause) {
+        phase = Phase.ENDED;
         staged.forEach(each -> each.receipt().failed(cause));
-        persistence.abort(cause);
-        return hasEntries() ? persistence.settle() : null;
     }
 
-    private Failed fail(String problem, Throwable cause) {
-        if (leave()) {
-            discard(new JournalException("its transaction was aborted"));
+    private void fail(Throwable cause) {
+        dropEntries(new JournalException("its transaction was aborted"));
+        turn.fail(cause);
+        if (hasEntries()) {
+            persistence.settle();
         }
-        actor.fail(cause);
-        return new Failed(Kind.PERMANENT, path() + " " + problem + ": " + Descriptions.describe(cause), cause);
+        turn.actor().failed(new ActorFailure(cause, turn.actor().current()), false);
     }
 
     private Failed unavailable(Throwable cause) {
@@ -261,6 +245,6 @@ final class HeldState {
     }
 
     private String path() {
-        return actor.endpoint().path();
+        return turn.actor().path();
     }
 }

@@ -2,6 +2,8 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.HoldRequest.Grant;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,7 @@ final class Hold {
     private static final long COMMIT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Holds holds;
-    private final HeldActor actor;
+    private final Turn turn;
     private final HeldState state;
     final String coordinator;
     private final long deadlineNanos;
@@ -42,12 +45,12 @@ final class Hold {
 
     private record Request(Portable<Step> step, CompletableFuture<Portable<StepResult>> result) {}
 
-    Hold(Holds holds, HeldActor actor, Attempt attempt, long nanosLeft) {
+    Hold(Holds holds, Turn turn, Supplier<ActorEffects> effects, Attempt attempt, long nanosLeft) {
         this.holds = holds;
-        this.actor = actor;
+        this.turn = turn;
         coordinator = attempt.coordinator();
         deadlineNanos = holds.waits.nanoTime() + nanosLeft;
-        state = new HeldState(holds, actor, attempt, deadlineNanos);
+        state = new HeldState(holds, turn, effects, attempt, deadlineNanos);
     }
 
     /** Queues a step. Thread-safe. */
@@ -125,7 +128,7 @@ final class Hold {
     private Object observe(Object message, Map<String, String> headers) {
         var listeners = holds.system.listeners().messages();
         return Objects.requireNonNullElse(
-                listeners == null ? null : listeners.arrived(MessageInfo.Kind.ASK, actor.endpoint(), message, headers),
+                listeners == null ? null : listeners.arrived(MessageInfo.Kind.ASK, turn.actor(), message, headers),
                 message);
     }
 
@@ -153,7 +156,7 @@ final class Hold {
 
     /** A coordinator in this process reports the outcome in any case, and a single process has no token to fence it off with. */
     private boolean mustGiveUp(boolean isInterrupted) {
-        if (actor.persistence().ownership().lost() != null) {
+        if (turn.persistence().ownership().lost() != null) {
             return true;
         } else if (state.hasEntries() && isLocal()) {
             return false;
@@ -179,10 +182,10 @@ final class Hold {
     }
 
     private StepFormat format() {
-        return holds.formatOf(actor.type(), path());
+        return holds.formatOf(turn.actor().actorType(), path());
     }
 
     private String path() {
-        return actor.endpoint().path();
+        return turn.actor().path();
     }
 }

@@ -8,6 +8,8 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -18,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The holds on the actors of one system, and the way from a coordinator to a hold on any node. Thread-safe. */
@@ -53,10 +56,10 @@ public final class Holds {
     }
 
     /** Grants a hold on the actor's thread, and returns when it has ended. */
-    public void serve(HeldActor actor, Ask ask, HoldRequest request) {
-        var key = new Key(request.attempt.number(), actor.endpoint().path());
-        var hold = new Hold(this, actor, request.attempt, ask.nanosLeft());
-        long bytes = actor.persistence().heapBytes();
+    public void serve(Turn turn, Supplier<ActorEffects> effects, Ask ask, HoldRequest request) {
+        var key = new Key(request.attempt.number(), turn.actor().path());
+        var hold = new Hold(this, turn, effects, request.attempt, ask.nanosLeft());
+        long bytes = turn.persistence().heapBytes();
         long others = heldBytes.getAndAdd(bytes);
         holds.put(key, hold);
         try {

@@ -211,7 +211,7 @@ class BlockingAskTest {
     @Test
     void theFailureOfAStashedAskKeepsItsTypeButMayHaveBeenProcessed() {
         var cause = new IllegalStateException("last failure");
-        ask.markStashed();
+        ask.stash(ask);
         ask.fail(() -> new ActorStoppedException("stopped", cause, false));
 
         assertThatExceptionOfType(ActorStoppedException.class)
@@ -224,7 +224,7 @@ class BlockingAskTest {
     @Test
     void aRejectionOfAStashedAskIsWrapped() {
         var full = new MailboxFullException("full");
-        ask.markStashed();
+        ask.stash(ask);
         ask.fail(() -> full);
 
         assertThatExceptionOfType(ActorFailedException.class)

@@ -112,7 +112,7 @@ class TransientReceiverTest {
     void aRestartFailsOnlyTheDeliveriesWhoseReplyWasDeferred() {
         var deferred = delivery(7, 1, 0);
         receiver.accepts(deferred);
-        receiver.defersReply(deferred);
+        deferred.replyTo();
         receiver.accepts(delivery(8, 1, 0));
 
         receiver.instanceEnded();

@@ -5,38 +5,41 @@ import org.jspecify.annotations.Nullable;
 
 /** A timer that runs its task in the actor's turn, and is canceled when the activation ends. */
 public final class ActivationTimer {
-    private final EffectContext activation;
+    private final Activation activation;
     private final Runnable task;
     private final boolean isExact;
     private @Nullable Cancellable scheduled;
     private long dueNanos;
     private int generation;
 
-    public ActivationTimer(EffectContext activation, Runnable task) {
+    public ActivationTimer(Activation activation, Runnable task) {
         this(activation, task, true);
     }
 
-    private ActivationTimer(EffectContext activation, Runnable task, boolean isExact) {
+    private ActivationTimer(Activation activation, Runnable task, boolean isExact) {
         this.activation = activation;
         this.task = task;
         this.isExact = isExact;
     }
 
     /** Returns a cheaper timer for housekeeping, which may run a few milliseconds late. */
-    public static ActivationTimer approximate(EffectContext activation, Runnable task) {
+    public static ActivationTimer approximate(Activation activation, Runnable task) {
         return new ActivationTimer(activation, task, false);
     }
 
     /** Sets the timer, unless it is already set for an earlier time. */
     public void setWithin(long nanos) {
         long due = activation.nanoTime() + nanos;
-        if (scheduled != null && dueNanos - due <= 0 || !activation.isCurrent()) {
+        if (scheduled != null && dueNanos - due <= 0) {
             return;
         }
         cancel();
+        if (!activation.add(this)) {
+            return;
+        }
         int current = generation;
         dueNanos = due;
-        activation.timers().add(this);
+
         Runnable onDue = () -> activation.runInTurn(() -> fire(current));
         var scheduler = activation.system.scheduler();
         scheduled = isExact ? scheduler.schedule(nanos, onDue) : scheduler.scheduleApproximately(nanos, onDue);
@@ -58,7 +61,7 @@ public final class ActivationTimer {
         if (scheduled != null) {
             scheduled.cancel();
             scheduled = null;
-            activation.timers().remove(this);
+            activation.remove(this);
         }
     }
 }

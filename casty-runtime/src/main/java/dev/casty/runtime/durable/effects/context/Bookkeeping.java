@@ -20,14 +20,14 @@ public final class Bookkeeping {
     /** Lets a quiet actor write a burst of bookkeeping as one entry. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final ActivationTimer timer;
     private @Nullable Batch waiting;
     private @Nullable Runnable whenQuiet;
     private long quietFromNanos;
     private boolean isFlushing;
 
-    Bookkeeping(EffectContext activation) {
+    Bookkeeping(Activation activation) {
         this.activation = activation;
         timer = ActivationTimer.approximate(activation, this::flushIfQuiet);
         quietFromNanos = activation.nanoTime();
@@ -91,36 +91,36 @@ public final class Bookkeeping {
         }
     }
 
-    /** Writes the bookkeeping now. Not from within a handler. */
+    /** Makes the running task end with the bookkeeping's entry. */
     public void flush() {
         var batch = waiting;
         waiting = null;
         if (batch != null || hasUnwritten()) {
             isFlushing = true;
-            try {
-                activation.commit(batch);
-            } finally {
-                isFlushing = false;
-            }
+            activation.write(batch);
         }
     }
 
+    void committed() {
+        isFlushing = false;
+    }
+
     /** Puts the bookkeeping into the activation's last entry, and settles the replies that wait for it. */
-    public void close() {
+    void close(boolean isCurrent) {
         activation.parts.writeBookkeepingSoon();
         var batch = waiting;
         waiting = null;
         if (batch == null || batch.replies.isEmpty()) {
             return;
         }
-        var persistence = activation.host.persistence();
-        if (!activation.isCurrent()) {
+
+        if (!isCurrent) {
             var cause = new JournalException("the state of " + activation.path + " has to be read again");
             batch.refuse("its change could not be written", cause);
-        } else if (persistence.effects().isHolding()) {
+        } else if (activation.host.persistence().effects().isHolding()) {
             activation.hold(batch);
         } else {
-            persistence.commit(null, batch);
+            activation.host.turn().commit(null, List.of(batch));
         }
     }
 

@@ -2,14 +2,13 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.host.Barrier;
-import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
-import dev.casty.spi.SagaProgress;
 import dev.casty.telemetry.MessageInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +40,12 @@ public interface EffectHost {
 
     Persistence persistence();
 
+    Turn turn();
+
+    /** Returns null if the actor has no instance now. */
+    @Nullable
+    Object instance();
+
     /** Returns null if the journal stores nothing but states. */
     @Nullable
     StoredCopies storedCopies();
@@ -62,24 +67,8 @@ public interface EffectHost {
      */
     byte @Nullable [] storedSpec();
 
-    /** Returns the message that is being handled. */
-    Object currentMessage();
-
-    /** Passes the result of a call to its {@code @OnResult} method. Returns false if there is none. */
-    boolean handleResult(CallResult message) throws Throwable;
-
-    /** Discards the running handler's changes and effects so far. It may then make new ones. */
-    void rollBackInPlace(Throwable refusal);
-
     /** Reports that the running handler has failed its own request through a {@code ReplyTo}. */
     void refusedThroughHandle(Throwable cause);
-
-    /** Returns the position of a running saga, or null for any other actor. */
-    @Nullable
-    SagaProgress sagaProgress();
-
-    /** Replaces the progress of a saga, as part of the current change. */
-    void sagaProgress(SagaProgress progress);
 
     /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();
@@ -88,7 +77,7 @@ public interface EffectHost {
     void runInTurn(Runnable task);
 
     /** Enqueues a message ahead of those in the mailbox. A restart discards it. */
-    void enqueueFirst(EffectMessage message);
+    void enqueueFirst(InboxItem message);
 
     /** Puts a barrier at the end of the mailbox. */
     void enqueueLast(Barrier barrier);
@@ -105,8 +94,8 @@ public interface EffectHost {
     /** Returns a task that reactivates the actor from any thread, without keeping it in memory meanwhile. */
     Runnable reactivation();
 
-    /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
-    void commit(@Nullable DeferredEffect then);
+    /** Writes the bookkeeping outside of a handler, and releases the effects when that is durable. */
+    void commit(List<DeferredEffect> then);
 
     /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(MessageInfo.Kind kind, Object message);

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,10 +15,10 @@ final class RelayCompaction {
 
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final ActivationTimer timer;
 
-    RelayCompaction(EffectContext activation) {
+    RelayCompaction(Activation activation) {
         this.activation = activation;
         timer = new ActivationTimer(activation, this::compact);
     }
@@ -26,14 +27,14 @@ final class RelayCompaction {
     void beforeCommit() {
         var persistence = activation.host.persistence();
         if (persistence.storedBytes() <= MAX_IMMEDIATE_BYTES) {
-            persistence.snapshotAtEnd();
+            activation.host.turn().snapshotAtEnd();
         } else {
             timer.setWithin(MIN_DELAY_NANOS + NANOS_PER_BYTE * persistence.storedBytes());
         }
     }
 
     private void compact() {
-        activation.host.persistence().snapshotAtEnd();
-        activation.host.commit(null);
+        activation.host.turn().snapshotAtEnd();
+        activation.host.commit(List.of());
     }
 }

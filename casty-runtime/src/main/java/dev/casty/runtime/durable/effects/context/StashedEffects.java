@@ -1,24 +1,22 @@
 package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.DurableStash.Item;
 import dev.casty.stream.Emitted;
 import dev.casty.telemetry.MessageInfo;
-import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Redelivers the deliveries and replies that a durable actor has stashed. They are stored in its state, and each new
- * instance is offered them again, in order, before its mailbox. Their senders are done with them, so their stored
- * terms are applied here. Confined to the actor's thread.
+ * Stores the deliveries and replies that a durable actor stashes, and is their source for the {@link Inbox}. Their senders are
+ * done with them, so their stored terms apply there. Confined to the actor's thread.
  */
 public final class StashedEffects {
     private static final long MIN_LIMIT_BYTES = 64 << 20;
@@ -26,24 +24,20 @@ public final class StashedEffects {
     /** With the default capacity, this yields about the minimum. */
     private static final long BYTES_PER_CAPACITY = 6 << 10;
 
-    private final EffectContext activation;
-    private final ActivationTimer retry;
-    /** The ids of the messages that the current instance has in its stash, or is about to be offered. */
-    private final Set<String> inMemory = new HashSet<>();
-    /**
-     * The channels with a message that waits for its retry, which later ones must not overtake. It also contains the
-     * ids of their sequences, which are all that is known about a message without terms.
-     */
-    private final Set<Long> heldBack = new HashSet<>();
+    private final Activation activation;
 
-    public StashedEffects(EffectContext activation) {
+    public StashedEffects(Activation activation) {
         this.activation = activation;
-        retry = new ActivationTimer(activation, this::offer);
     }
 
-    /** Stores a message with the running handler's change. */
-    public EffectMessage add(String id, boolean isReply, Object content, DeliveryTerms terms) {
-        var message = ObservedMessage.unwrap(content);
+    /** Stores a message with the running handler's change, and returns what goes into the stash in memory. */
+    public Object add(String id, boolean isReply, Object content, DeliveryTerms terms) {
+        var stashed = new Stashed(store(id, isReply, ObservedMessage.unwrap(content), terms), content);
+        return stashed.stash(stashed);
+    }
+
+    /** Stores a message with the current change. */
+    public Item store(String id, boolean isReply, Object message, DeliveryTerms terms) {
         Item item;
         try {
             item = new Item(
@@ -57,8 +51,7 @@ public final class StashedEffects {
         requireCapacity(item);
         activation.parts.stash().add(item);
         activation.storeSpec();
-        inMemory.add(id);
-        return new Stashed(item, content);
+        return item;
     }
 
     private void requireCapacity(Item item) {
@@ -76,86 +69,29 @@ public final class StashedEffects {
                 message instanceof Emitted<?> ? DeliveryTerms.Kind.EVENT : DeliveryTerms.Kind.ORDINARY, message);
     }
 
-    /** A restart has discarded the in-memory copies. */
-    public void restarted() {
-        inMemory.clear();
+    /** Whether a delivery or a call has to wait: for its predecessor, given the last handled number, or for the retry of a stashed one. */
+    public boolean isEarly(DeliveredMessage delivered, long last) {
+        return delivered.previous() > last
+                || activation.parts.hasStash()
+                        && activation.inbox.holdsBack(channelsOf(
+                                delivered.sequence(), delivered.delivery().terms()));
     }
 
-    /** Whether a delivery has to wait for the retry of a stashed one. */
-    public boolean holdsBack(DeliveryPosition delivery) {
-        return !heldBack.isEmpty() && isHeldBack(delivery.sequence(), delivery.terms());
+    /** The id of the sequence is all that is known about a message without terms. */
+    private static List<Long> channelsOf(long sequence, @Nullable DeliveryTerms terms) {
+        return terms == null || terms.channel() == 0 ? List.of(sequence) : List.of(sequence, terms.channel());
     }
 
-    private boolean isHeldBack(Item item) {
-        return !heldBack.isEmpty()
-                && isHeldBack(sequenceOf(item), item.message().terms());
-    }
-
-    private boolean isHeldBack(long sequence, @Nullable DeliveryTerms terms) {
-        return heldBack.contains(sequence) || terms != null && heldBack.contains(terms.channel());
-    }
-
-    private void holdBack(Item item) {
-        heldBack.add(sequenceOf(item));
-        var terms = item.message().terms();
-        if (terms != null && terms.channel() != 0) {
-            heldBack.add(terms.channel());
+    /** Adds the stored messages to the inbox. */
+    public void restore() {
+        if (activation.parts.hasStash()) {
+            activation
+                    .parts
+                    .stash()
+                    .items()
+                    .forEach(each -> activation.inbox.add(
+                            new Stashed(each, each.message().type())));
         }
-    }
-
-    /** Offers the stored messages that are not in memory, in each channel up to the first that is backing off. */
-    public void offer() {
-        if (!activation.parts.hasStash() || !activation.canHandle()) {
-            return;
-        }
-        heldBack.clear();
-        for (var item : activation.parts.stash().items()) {
-            if (!inMemory.contains(item.id()) && !isHeldBack(item) && !offer(item)) {
-                holdBack(item);
-            }
-        }
-    }
-
-    private boolean offer(Item item) {
-        long wait = activation.failures.waitNanos(keyOf(item));
-        if (wait > 0) {
-            retry.setWithin(wait);
-            return false;
-        } else if (!activation.system.wakeControl().isOpen()) {
-            return false;
-        }
-        try {
-            var message = item.message().decode(activation.type(), activation.host.surroundings());
-            activation.host.enqueueFirst(new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
-            return inMemory.add(item.id());
-        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-            failed(item, item.message().type(), e, false);
-            return false;
-        }
-    }
-
-    private static long sequenceOf(Item item) {
-        return Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16);
-    }
-
-    private void failed(Item item, Object message, Throwable cause, boolean isRefusal) {
-        var subject = new Subject(keyOf(item), activation.path, item.message().simpleName());
-        var terms = item.message().terms();
-        var attempts = activation.handlerFailed(
-                subject, terms != null ? terms : assumedTerms(message), message, cause, isRefusal);
-        inMemory.remove(item.id());
-        holdBack(item);
-        if (attempts.isExhausted()) {
-            activation.failures.clear(subject.key());
-            activation.parts.stash().remove(item);
-            var id = activation.keepDeadLetter(item.message(), Descriptions.withRootCause(cause), attempts.total());
-            activation.commit(activation.deadLetter(
-                    activation.path,
-                    message,
-                    "it was stashed, its retry policy allows no further attempt, and it is kept as the dead letter "
-                            + id + ". Last cause: " + Descriptions.describe(cause)));
-        }
-        retry.setWithin(attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
     }
 
     /**
@@ -184,58 +120,67 @@ public final class StashedEffects {
         }
     }
 
-    private static String keyOf(Item item) {
-        return item.id() + " stashed";
-    }
-
-    private final class Stashed extends EffectMessage {
+    private final class Stashed extends InboxItem {
         private final Item item;
 
         Stashed(Item item, Object content) {
-            super(content);
+            super(StashedEffects.this.activation, item, content);
             this.item = item;
         }
 
         @Override
-        public boolean begin() {
-            if (isHeldBack(item)) {
-                inMemory.remove(item.id());
-                return false;
-            }
-            return activation.isCurrent() && activation.parts.stash().contains(item);
+        protected Subject subject() {
+            return new Subject(
+                    item.id() + " stashed", activation.path, item.message().simpleName());
         }
 
         @Override
-        public void complete(@Nullable Object result) {
+        protected List<Long> channels() {
+            return channelsOf(
+                    Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16),
+                    item.message().terms());
+        }
+
+        @Override
+        protected boolean isPending() {
+            return activation.parts.stash().contains(item);
+        }
+
+        @Override
+        protected boolean isReady() {
+            return activation.system.wakeControl().isOpen();
+        }
+
+        @Override
+        protected Object decode() {
+            var message = item.message().decode(activation.type(), activation.host.surroundings());
+            return activation.host.observe(MessageInfo.Kind.MESSAGE, message);
+        }
+
+        @Override
+        protected void consume() {
             activation.parts.stash().remove(item);
         }
 
         @Override
-        public EffectMessage stash() {
-            return this;
+        protected DeliveryTerms terms() {
+            return Objects.requireNonNullElseGet(item.message().terms(), () -> assumedTerms(message()));
         }
 
         @Override
-        public boolean hasBeenStashed() {
+        protected void giveUp(Throwable cause, int attempts) {
+            consume();
+            var id = activation.keepDeadLetter(item.message(), Descriptions.withRootCause(cause), attempts);
+            activation.write(activation.deadLetter(
+                    activation.path,
+                    message(),
+                    "it was stashed, its retry policy allows no further attempt, and it is kept as the dead letter "
+                            + id + ". Last cause: " + Descriptions.describe(cause)));
+        }
+
+        @Override
+        public boolean hasPlaceInStash() {
             return true;
-        }
-
-        @Override
-        public void afterCommit() {
-            activation.failures.clear(keyOf(item));
-            if (!activation.parts.stash().contains(item)) {
-                inMemory.remove(item.id());
-            }
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            StashedEffects.this.failed(item, message(), cause, false);
-        }
-
-        @Override
-        public void refused(Throwable refusal) {
-            StashedEffects.this.failed(item, message(), DeclaredRefusal.unwrap(refusal), true);
         }
 
         @Override

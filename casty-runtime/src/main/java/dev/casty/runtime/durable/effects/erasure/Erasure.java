@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects.erasure;
 
 import dev.casty.runtime.durable.Rewrite;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.outbox.OutboxRecovery;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
@@ -34,7 +34,7 @@ public final class Erasure implements Rewrite {
 
     private static final int RECORDS_PER_PAGE = 500;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Runnable eraseSaga;
     private final ErasedMessages messages;
 
@@ -45,7 +45,7 @@ public final class Erasure implements Rewrite {
     private final List<String> problems = new ArrayList<>();
 
     /** {@code eraseSaga} runs when the handler has returned, and may still change the fields. */
-    public Erasure(EffectContext activation, Runnable eraseSaga) {
+    public Erasure(Activation activation, Runnable eraseSaga) {
         this.activation = activation;
         this.eraseSaga = eraseSaga;
         messages = new ErasedMessages(activation.path, activation.host.surroundings());
@@ -188,13 +188,13 @@ public final class Erasure implements Rewrite {
     }
 
     /** Removes what the effects that were pending at an erasure have left behind. */
-    public static void finishEffects(EffectContext activation) {
+    public static void finishEffects(Activation activation) {
         var pending = new PendingErasure(activation.parts);
         if (pending.isDue()) {
             new Erasure(activation, () -> {}).eraseDeadLetters(pending::includes);
             pending.advance();
-            activation.host.persistence().snapshotAtEnd();
-            activation.commit();
+            activation.host.turn().snapshotAtEnd();
+            activation.write();
         }
     }
 
@@ -203,7 +203,7 @@ public final class Erasure implements Rewrite {
      *
      * @return whether a pending one has a sensitive value
      */
-    public static boolean eraseRelayed(String receiverPath, EffectContext relay) {
+    public static boolean eraseRelayed(String receiverPath, Activation relay) {
         var erasure = new Erasure(relay, () -> {});
         var name = LogRecord.emitterOf(receiverPath);
         var pending = new ArrayList<StoredMessage>();
@@ -213,7 +213,7 @@ public final class Erasure implements Rewrite {
                 erasure.eraseDeadLetters(sequence, any -> true);
                 sequence.rewriteLastConfirmed(each -> erasure.messages.deadLetter(each, receiver.actorType()));
                 sequence.pending().forEach(each -> pending.add(each.message()));
-                relay.host.persistence().snapshotAtEnd();
+                relay.host.turn().snapshotAtEnd();
             }
         }
         pending.removeIf(each -> !SensitiveComponents.areIn(each.bytes(), each.signature()));

@@ -3,10 +3,14 @@ package dev.casty.runtime.durable.effects.limit;
 import dev.casty.ActorSystem;
 import dev.casty.Health;
 import dev.casty.LimitOverride;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.limit.grant.LimiterType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.LimitSettings;
@@ -66,12 +70,18 @@ public final class Limits {
         }
     }
 
-    /** Warns, once for each limit, of a message that reaches its handler without a permit. */
-    public void bypassed(LimitSettings limit, String path, Object message) {
-        if (bypassed.add(limit.name())) {
+    /** Warns, once for each limit, of a plain message or an ask that reaches its handler without a permit. */
+    public void warnIfBypassed(ActorType<?, ?> type, ActorEndpoint receiver, Object element) {
+        boolean isDirect = element instanceof Ask ask
+                ? ask.delivery() == null
+                : element instanceof ObservedMessage || !(element instanceof Envelope);
+        var message = element instanceof Envelope envelope ? envelope.message() : element;
+        var limit = isDirect ? type.limit(message) : null;
+        if (limit != null && bypassed.add(limit.name())) {
             events.warn(
                     Limits.class,
-                    path + " handles " + Descriptions.name(message) + " without a permit of the limit " + limit.name()
+                    receiver.path() + " handles " + Descriptions.name(message) + " without a permit of the limit "
+                            + limit.name()
                             + ", because only deliveries, calls and saga steps wait for one. Use ctx.deliverTo or"
                             + " ctx.call. This is logged once");
         }

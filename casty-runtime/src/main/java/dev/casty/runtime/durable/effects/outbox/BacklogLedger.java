@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.spi.Addresses;
@@ -21,7 +21,7 @@ import java.util.Set;
 final class BacklogLedger implements DeliveryBacklog {
     private static final Channel EMPTY = new Channel(0, 0, 0);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Runnable closeIdle;
     private final Set<DeliverySequence> changed = new LinkedHashSet<>();
     private final Map<DeliverySequence, Share> shares = new HashMap<>();
@@ -38,7 +38,7 @@ final class BacklogLedger implements DeliveryBacklog {
     /** One sequence's part of the sums, and the number of closings when it was weighed. */
     private record Share(Receiver receiver, Channel channel, long weight, boolean isIdle, long closings) {}
 
-    BacklogLedger(EffectContext activation, Runnable closeIdle) {
+    BacklogLedger(Activation activation, Runnable closeIdle) {
         this.activation = activation;
         this.closeIdle = closeIdle;
         changed.addAll(activation.parts.outbox().sequences());

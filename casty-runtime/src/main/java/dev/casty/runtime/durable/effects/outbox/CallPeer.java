@@ -7,7 +7,7 @@ import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * The other side of a call, to which an actor sends bookkeeping outside of its channels. Confined to the actor's
  * thread.
  */
-public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorType<?, ?> type) {
+public record CallPeer(Activation activation, ActorEndpoint endpoint, ActorType<?, ?> type) {
 
     /**
      * Decodes a stored address.
      *
      * @throws dev.casty.codec.CodecException if this program can't resolve it
      */
-    public static CallPeer at(byte[] address, EffectContext activation) {
+    public static CallPeer at(byte[] address, Activation activation) {
         var surroundings = activation.host.surroundings();
         var in = new Unpacker(Unpooled.wrappedBuffer(address), surroundings);
         var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(in));

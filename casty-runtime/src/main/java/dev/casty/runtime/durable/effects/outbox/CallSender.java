@@ -12,7 +12,7 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.OutboxEntry;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A call is an entry in the outbox and one in the {@link CallTable}. The outbox entry is sent like any delivery, and
  * its confirmation usually brings the outcome. If the receiver defers its reply, the channel keeps flowing, and the
- * {@link OpenCall} fetches the reply later. {@link CallResults} hands outcomes to their handlers, and
+ * {@link OpenCall} fetches the reply later. A {@link PendingResult} takes the outcome to its handler, and
  * {@link ReplyReleases} tells the receivers that they are committed.
  *
  * <p>At the deadline the outcome becomes unknown, but the outbox entry keeps its place and is sent as a withdrawal.
@@ -54,9 +54,8 @@ public final class CallSender {
     /** The limit of the calls that wait for a reply or a handler. The outbox's backpressure limits those in transit. */
     private static final long MAX_WAITING_BYTES = 64 << 20;
 
-    final EffectContext activation;
+    final Activation activation;
     final CallTable table;
-    final CallResults results;
     final ReplyReleases releases;
     final PromiseChecks checks;
 
@@ -74,11 +73,11 @@ public final class CallSender {
     /** This actor's address as receivers store it; null until first used. */
     private @Nullable String address;
 
-    CallSender(EffectContext activation, Consumer<String> withdraw) {
+    CallSender(Activation activation, Consumer<String> withdraw) {
         this.activation = activation;
         this.withdraw = withdraw;
         table = activation.parts.calls();
-        results = new CallResults(activation);
+
         releases = new ReplyReleases(activation);
         checks = new PromiseChecks(activation, open.values());
         recovered = table.all().stream().map(each -> new OpenCall(this, each)).toList();
@@ -285,11 +284,11 @@ public final class CallSender {
             delivered.complete(false);
         } else {
             table.writeSoon();
-            activation.commit(delivered.replyEffect(true));
+            activation.write(delivered.replyEffect(true));
         }
     }
 
-    /** Resumes the stored calls, and offers the results that are waiting. */
+    /** Resumes the stored calls. */
     void resume() {
         var calls = recovered;
         if (!calls.isEmpty() && activation.system.wakeControl().isOpen()) {
@@ -303,7 +302,6 @@ public final class CallSender {
         if (recovered.isEmpty()) {
             checks.runIfDue();
         }
-        results.offerWaiting();
     }
 
     /** Continues a call that an operator has ended, or forgets one whose result an operator has dropped. */

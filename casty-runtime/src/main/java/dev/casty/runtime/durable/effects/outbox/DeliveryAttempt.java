@@ -8,7 +8,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     }
 
     /** Wraps the message for this attempt. An earlier attempt may still be using its own wrapper. */
-    DeliveryAttempt withContent(Object content, EffectContext activation) {
+    DeliveryAttempt withContent(Object content, Activation activation) {
         var entry = delivery.entry;
         delivery.isLimited = destination.type.limit(ObservedMessage.unwrap(content)) != null;
         var number = new DeliveryPosition(

@@ -3,8 +3,8 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.delivery.ParkingOffer;
 import dev.casty.runtime.actor.delivery.QueueTicket;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.time.ExponentialBackoff;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ final class DeliveryParking {
     private static final long FIRST_CHECK_MILLIS = 20;
     private static final long MAX_CHECK_MILLIS = 10_000;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final OutboxSender sender;
     private final Collection<Destination> destinations;
     private final ActivationTimer check;
@@ -37,7 +37,7 @@ final class DeliveryParking {
     private int retries;
 
     /** {@code destinations} is a view of the sender's destinations. */
-    DeliveryParking(EffectContext activation, OutboxSender sender, Collection<Destination> destinations) {
+    DeliveryParking(Activation activation, OutboxSender sender, Collection<Destination> destinations) {
         this.activation = activation;
         this.sender = sender;
         this.destinations = destinations;

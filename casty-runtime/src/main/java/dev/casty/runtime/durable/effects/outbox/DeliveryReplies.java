@@ -2,22 +2,17 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
-import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.telemetry.ActorInfo;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Hands the replies of non-durable receivers to the sender's handlers. A delivery is confirmed in the same journal
@@ -25,20 +20,17 @@ import org.jspecify.annotations.Nullable;
  * again. Confined to the actor's thread.
  */
 final class DeliveryReplies {
-    private final EffectContext activation;
+    private final Activation activation;
     private final OutboxSender sender;
     private final StashedEffects stashed;
-    private final ActivationTimer retry;
-    /** The destinations whose head has a reply that is not queued: it is backing off, or the actor is restarting. */
-    private final Set<Destination> waiting = new LinkedHashSet<>();
 
-    private final Set<Destination> queued = new LinkedHashSet<>();
+    /** The latest reply from each destination, until its delivery has ended. */
+    private final Map<Destination, Reply> open = new HashMap<>();
 
-    DeliveryReplies(EffectContext activation, OutboxSender sender, StashedEffects stashed) {
+    DeliveryReplies(Activation activation, OutboxSender sender, StashedEffects stashed) {
         this.activation = activation;
         this.sender = sender;
         this.stashed = stashed;
-        retry = new ActivationTimer(activation, this::offerAll);
     }
 
     /** Whether a returned value is a message for the sender. Any other value only confirms the delivery. */
@@ -46,156 +38,128 @@ final class DeliveryReplies {
         return !from.channel.isPipelined() && activation.type().messages().indexOf(reply.getClass()) >= 0;
     }
 
-    /**
-     * Whether a reply waits in front of the mailbox. It is handled in spite of backpressure, since it ends a delivery.
-     */
+    /** Whether a reply waits in front of the mailbox. It is handled in spite of backpressure, since it ends a delivery. */
     boolean areQueued() {
-        return !queued.isEmpty();
+        return open.values().stream().anyMatch(Reply::isQueued);
     }
 
     void received(Destination from, PendingDelivery call, Object reply) {
-        if (call.reply == null) {
-            call.reply = reply;
-            from.channel.backOff();
-            if (from.retry != null) {
-                from.retry.cancel();
-            }
-            offer(from);
+        call.reply = reply;
+        from.channel.backOff();
+        if (from.retry != null) {
+            from.retry.cancel();
         }
+        var item = new Reply(from, call, reply);
+        open.put(from, item);
+        activation.inbox.offer(item);
     }
 
     boolean isQueued(Destination from) {
-        return queued.contains(from);
+        var reply = open.get(from);
+        return reply != null && reply.isQueued();
     }
 
-    /** Forgets the reply to a delivery that has been dropped. */
+    /** Forgets the reply to a destination's head, which is being removed. */
     void forget(Destination from) {
-        waiting.remove(from);
-    }
-
-    void restarted() {
-        waiting.addAll(queued);
-        queued.clear();
-    }
-
-    void offerAll() {
-        if (!waiting.isEmpty()) {
-            List.copyOf(waiting).forEach(this::offer);
-            sender.replyEnded();
+        var reply = open.isEmpty() ? null : open.remove(from);
+        if (reply != null) {
+            activation.inbox.remove(reply.call);
         }
     }
 
-    private void offer(Destination from) {
-        var call = Objects.requireNonNull(from.channel.head(), "head");
-        var reply = new Reply(from, call);
-        long wait = activation.failures.waitNanos(reply.subject().key());
-        waiting.remove(from);
-        if (activation.parts.isOrphan(call.entry.sequence())) {
-            reply.discard("the incarnation that made the call has been deleted");
-        } else if (activation.host.status() == EffectHost.Status.DORMANT) {
-            reply.keepForNextActivation();
-        } else if (wait <= 0 && activation.canHandle()) {
-            queued.add(from);
-            activation.host.enqueueFirst(reply);
-        } else {
-            waiting.add(from);
-            if (wait > 0) {
-                retry.setWithin(wait);
-            }
-        }
-    }
-
-    private final class Reply extends EffectMessage {
+    private final class Reply extends InboxItem {
         private final Destination from;
         private final PendingDelivery call;
 
-        Reply(Destination from, PendingDelivery call) {
-            super(ObservedMessage.followUp(
-                    call.content,
-                    (ActorInfo) activation.host.self().target(),
-                    Objects.requireNonNull(call.reply, "reply")));
+        Reply(Destination from, PendingDelivery call, Object reply) {
+            super(
+                    DeliveryReplies.this.activation,
+                    call,
+                    ObservedMessage.followUp(
+                            call.content,
+                            (ActorInfo)
+                                    DeliveryReplies.this.activation.host.self().target(),
+                            reply));
             this.from = from;
             this.call = call;
         }
 
+        @Override
+        protected Subject subject() {
+            return new Subject(call.entry.id() + " reply", activation.path, Descriptions.name(message()));
+        }
+
         /** A compensation ends with its reply, so that reply is never given up either. */
-        private DeliveryTerms terms() {
+        @Override
+        protected DeliveryTerms terms() {
             var kind = call.storedKind().isNeverGivenUp() ? call.storedKind() : DeliveryTerms.Kind.ORDINARY;
             return activation.ownTerms(kind, message()).onChannel(SenderTerms.channelOfReplies(from, activation.host));
         }
 
-        Subject subject() {
-            return new Subject(call.entry.id() + " reply", activation.path, Descriptions.name(message()));
+        @Override
+        protected boolean isPending() {
+            return from.channel.head() == call;
         }
 
         @Override
-        public boolean begin() {
-            return activation.isCurrent() && queued.remove(from);
-        }
-
-        @Override
-        public void complete(@Nullable Object result) {
+        protected void consume() {
             activation.parts.outbox().confirmWithChange(call.entry);
         }
 
         @Override
-        public EffectMessage stash() {
+        public Object stash(Object element) {
             var kept = stashed.add(call.entry.id(), true, content(), terms());
-            complete(null);
+            consume();
             return kept;
         }
 
         @Override
-        public void afterCommit() {
-            if (activation.isCurrent()) {
-                activation.failures.clear(subject().key());
-                sender.removeHead(from, call, true);
-                from.channel.resume();
-                sender.sendNext(from);
-                sender.replyEnded();
-            }
+        protected void handled() {
+            super.handled();
+            sender.removeHead(from, call, true);
+            from.channel.resume();
+            sender.sendNext(from);
         }
 
         @Override
-        public void failed(Throwable cause) {
-            attemptFailed(cause, false);
+        protected void giveUp(Throwable cause, int attempts) {
+            call.finalFailure = Descriptions.withRootCause(cause);
+            call.attempts = attempts;
+            sender.advance(from);
         }
 
         @Override
-        public void refused(Throwable refusal) {
-            attemptFailed(DeclaredRefusal.unwrap(refusal), true);
+        protected void moved() {
+            sender.updateThrottle();
         }
 
-        private void attemptFailed(Throwable cause, boolean isRefusal) {
-            var attempts = activation.handlerFailed(subject(), terms(), message(), cause, isRefusal);
-            if (attempts.isExhausted()) {
-                activation.failures.clear(subject().key());
-                call.finalFailure = Descriptions.withRootCause(cause);
-                call.attempts = attempts.total();
-                sender.advance(from);
+        @Override
+        protected boolean endsWithoutHandler() {
+            if (activation.parts.isOrphan(call.entry.sequence())) {
+                discard("the incarnation that made the call has been deleted");
+            } else if (activation.host.status() == EffectHost.Status.DORMANT) {
+                keepForNextActivation();
             } else {
-                waiting.add(from);
-                retry.setWithin(attempts.waitNanos(activation.nanoTime()));
+                return false;
             }
-            sender.replyEnded();
+            handled();
+            return true;
         }
 
-        void discard(String reason) {
+        private void discard(String reason) {
             var event = new SystemEvent.DeadLetter(activation.path, message(), reason);
-            complete(null);
-            activation.commit(DeferredEffect.of(() -> activation.system.events().publish(event)));
-            afterCommit();
+            consume();
+            activation.write(DeferredEffect.of(() -> activation.system.events().publish(event)));
         }
 
-        void keepForNextActivation() {
+        private void keepForNextActivation() {
             try {
-                stash();
+                stashed.store(call.entry.id(), true, message(), terms());
+                consume();
+                activation.write();
             } catch (IllegalArgumentException unencodable) {
                 discard("the actor is not running, and the reply is not serializable");
-                return;
             }
-            activation.commit();
-            afterCommit();
         }
     }
 }

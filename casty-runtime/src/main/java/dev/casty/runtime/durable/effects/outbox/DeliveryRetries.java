@@ -14,8 +14,8 @@ import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
 import java.util.Objects;
@@ -35,10 +35,10 @@ final class DeliveryRetries {
 
     private static final long GIVE_UP_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final OutboxSender sender;
 
-    DeliveryRetries(EffectContext activation, OutboxSender sender) {
+    DeliveryRetries(Activation activation, OutboxSender sender) {
         this.activation = activation;
         this.sender = sender;
     }
@@ -162,7 +162,7 @@ final class DeliveryRetries {
         backOff(destination, attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
         var head = destination.channel.head();
         if (attempts.total() > 1 && head != null && activation.parts.outbox().wakeImmediately(head.entry.sequence())) {
-            activation.commit();
+            activation.write();
         }
     }
 

@@ -4,8 +4,8 @@ import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.spi.ActorType;
@@ -101,7 +101,7 @@ final class Destination {
      * message, so that takes an unconfirmed attempt, or a sender whose storage goes back in time without the receiver's.
      * The latter can happen to replicas and to the journals of two processes, but not within one journal.
      */
-    boolean mayHaveCopies(EffectContext sender) {
+    boolean mayHaveCopies(Activation sender) {
         boolean isInProcess = (receiver instanceof HostedActor || receiver instanceof HostedPath)
                 && receiver.path().startsWith("/")
                 && sender.path.startsWith("/");

@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable.effects.outbox;
 
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.spi.GeneratedRef;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,7 +13,7 @@ final class Destinations {
     private static final long DESTINATION_BYTES = 800;
     private static final long RETIRED_BYTES = 150;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Map<Object, Destination> byKey = new LinkedHashMap<>();
 
     /** The time of the last delivery to each receiver whose destination has been retired. */
@@ -24,7 +24,7 @@ final class Destinations {
     /** The key of the sender itself as a destination; null until first used. */
     private @Nullable Object ownKey;
 
-    Destinations(EffectContext activation) {
+    Destinations(Activation activation) {
         this.activation = activation;
     }
 

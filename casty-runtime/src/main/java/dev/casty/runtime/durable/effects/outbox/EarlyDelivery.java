@@ -1,15 +1,13 @@
 package dev.casty.runtime.durable.effects.outbox;
 
-import dev.casty.ActorFailedException;
 import dev.casty.UnhandledMessageException;
-import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A delivery of an actor to itself that is handled before it is durable, so that both changes usually share a commit.
@@ -18,21 +16,19 @@ import org.jspecify.annotations.Nullable;
  * <p>The delivery is confirmed in the handler's change and never sent, so it needs no mark. It stays in its channel
  * until then, and takes the ordinary way if this message is discarded or fails. Confined to the actor's thread.
  */
-final class EarlyDelivery extends EffectMessage {
-    private final EffectContext activation;
+final class EarlyDelivery extends InboxItem {
     private final OutboxSender sender;
     private final StashedEffects stashed;
     private final Destination destination;
     private final PendingDelivery delivery;
 
     EarlyDelivery(
-            EffectContext activation,
+            Activation activation,
             OutboxSender sender,
             StashedEffects stashed,
             Destination destination,
             PendingDelivery delivery) {
-        super(Objects.requireNonNull(delivery.content, "content"));
-        this.activation = activation;
+        super(activation, delivery, Objects.requireNonNull(delivery.content, "content"));
         this.sender = sender;
         this.stashed = stashed;
         this.destination = destination;
@@ -41,7 +37,7 @@ final class EarlyDelivery extends EffectMessage {
 
     /** Queues this message, unless it would overtake another one. Called between two messages. */
     void offer() {
-        if (isUnsentHead()
+        if (isPending()
                 && activation.host.status() == EffectHost.Status.RUNNING
                 && !activation.host.hasMessages()
                 && !(activation.parts.hasStash() && !activation.parts.stash().isEmpty())) {
@@ -49,11 +45,22 @@ final class EarlyDelivery extends EffectMessage {
             if (observed != null) {
                 observed.markEnqueued();
             }
-            activation.host.enqueueFirst(this);
+            activation.inbox.offer(this);
         }
     }
 
-    private boolean isUnsentHead() {
+    @Override
+    protected Subject subject() {
+        return Subject.of(delivery.entry, activation.path);
+    }
+
+    @Override
+    protected boolean waitsHere() {
+        return false;
+    }
+
+    @Override
+    protected boolean isPending() {
         return destination.channel.head() == delivery
                 && !delivery.isCommitted
                 && !destination.channel.isBackingOff()
@@ -62,43 +69,39 @@ final class EarlyDelivery extends EffectMessage {
 
     /** The channel skips a handled delivery, should its commit be noticed while the handler runs. */
     @Override
-    public boolean begin() {
-        boolean begins = activation.isCurrent() && isUnsentHead();
+    public boolean admit() {
+        boolean begins = super.admit();
         delivery.isHandled |= begins;
         return begins;
     }
 
     @Override
-    public void complete(@Nullable Object result) {
+    protected void consume() {
         activation.parts.outbox().confirmWithChange(delivery.entry);
     }
 
     @Override
-    public EffectMessage stash() {
+    public Object stash(Object element) {
         var kept = stashed.add(
                 delivery.entry.id(), false, content(), sender.terms().of(destination, delivery));
-        complete(null);
+        consume();
         return kept;
     }
 
     @Override
-    public void afterCommit() {
-        if (activation.isCurrent()) {
-            sender.handledEarly(destination, delivery);
-        }
+    protected void handled() {
+        sender.handledEarly(destination, delivery);
     }
 
     @Override
-    public void failed(Throwable cause) {
+    protected void failed(Throwable cause, boolean isRefusal) {
         delivery.isHandled = false;
-        if (activation.isCurrent()) {
-            var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
-                    + Descriptions.describe(cause);
-            sender.failedEarly(
-                    destination,
-                    delivery,
-                    cause instanceof UnhandledMessageException ? cause : new ActorFailedException(text, cause));
-        }
+        sender.failedEarly(
+                destination,
+                delivery,
+                cause instanceof UnhandledMessageException
+                        ? cause
+                        : activation.host.turn().actor().failureFor(cause).toException());
     }
 
     @Override

@@ -3,8 +3,9 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,13 +16,13 @@ final class MailboxThrottle {
     /** A backlog takes several times its size while it is read or written as a snapshot. */
     private static final long MAX_STUCK_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final BooleanSupplier hasQueuedReplies;
     private final DeliveryBackpressure backpressure = new DeliveryBackpressure();
     private final ActivationTimer stall;
     private final boolean isExempt;
 
-    MailboxThrottle(EffectContext activation, BooleanSupplier hasQueuedReplies) {
+    MailboxThrottle(Activation activation, BooleanSupplier hasQueuedReplies) {
         this.activation = activation;
         this.hasQueuedReplies = hasQueuedReplies;
         stall = new ActivationTimer(activation, this::checkForStall);
@@ -50,7 +51,8 @@ final class MailboxThrottle {
     void requireRoom(Destination destination) {
         var head = activation.parts.outbox().pendingBytes() > MAX_STUCK_BYTES ? destination.channel.head() : null;
         if (head != null
-                && (activation.type().hasLosslessDefaults() || destination.type.hasLosslessDefaults())
+                && (Policy.of(activation.type()).retriesWithoutLimit()
+                        || Policy.of(destination.type).retriesWithoutLimit())
                 && activation.failures.isFailing(head.entry.id())) {
             throw new MailboxFullException(activation.path + " can't deliver more to " + destination.receiver.path()
                     + ": a delivery keeps failing, and the backlog has reached " + (MAX_STUCK_BYTES >> 20)

@@ -8,8 +8,8 @@ import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.SagaNotes;
@@ -45,15 +45,15 @@ final class OpenCall {
     final String id;
     final boolean hasDeadline;
 
-    /** Ends the backoff of an inquiry, or of the result's handler. */
-    final ActivationTimer retry;
+    /** Ends the backoff of an inquiry. */
+    private final ActivationTimer retry;
 
     /** The content of the call's last attempt, whose trace the result continues. */
     @Nullable
     Object content;
 
     private final CallSender sender;
-    private final EffectContext activation;
+    private final Activation activation;
     private final ActivationTimer deadline;
     private final long deadlineNanos;
     private long graceEndNanos;
@@ -151,7 +151,7 @@ final class OpenCall {
                 inquire();
             }
         } else if (sender.table.get(id) != null) {
-            sender.results.offer(this);
+            offerResult();
         }
     }
 
@@ -162,8 +162,17 @@ final class OpenCall {
     private void retry() {
         if (isPending()) {
             inquire();
-        } else {
-            sender.results.retry(this);
+        }
+    }
+
+    private void offerResult() {
+        activation.inbox.offer(new PendingResult(activation, this));
+    }
+
+    private void forgetResult() {
+        activation.inbox.remove(this);
+        if (!activation.failures.isEmpty()) {
+            activation.failures.clear(PendingResult.failureKey(this));
         }
     }
 
@@ -181,7 +190,7 @@ final class OpenCall {
             receiverType = receiver;
             answered(reply, false);
         } else if (wasWithdrawn) {
-            sender.results.offer(this);
+            offerResult();
         }
     }
 
@@ -190,7 +199,7 @@ final class OpenCall {
         boolean isDeferred = reply instanceof RequestStatus status && status.kind() == RequestStatus.Kind.PENDING;
         if (!isDeferred || OutcomeCodec.isAbandoned(stored().reply().reason())) {
             sender.table.resolve(stored(), StoredReply.PENDING);
-            sender.results.forget(this);
+            forgetResult();
             isInGrace = false;
             if (hasDeadline) {
                 deadline.setWithin(nanosLeft());
@@ -203,7 +212,7 @@ final class OpenCall {
         boolean wasWithdrawn = awaitsWithdrawal();
         isDelivered = true;
         if (wasWithdrawn) {
-            sender.results.offer(this);
+            offerResult();
         } else if (isPending() && !hasDeadline) {
             resolve(StoredReply.none("the receiver has stopped"));
         }
@@ -383,7 +392,7 @@ final class OpenCall {
         }
         boolean hasExpired = hasDeadline && !deadline.isSet() || isInGrace;
         stopWaiting();
-        sender.results.offer(this);
+        offerResult();
         if (hasExpired) {
             sender.withdraw.accept(id);
         }
@@ -398,6 +407,6 @@ final class OpenCall {
     void close() {
         stopWaiting();
         sender.closed(this);
-        sender.results.forget(this);
+        forgetResult();
     }
 }

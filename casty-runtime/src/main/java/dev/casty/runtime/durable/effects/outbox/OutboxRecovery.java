@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.FailureTracker;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
@@ -19,7 +19,7 @@ public final class OutboxRecovery {
     private OutboxRecovery() {}
 
     /** Adds a destination for each receiver, and returns them. Their channels wait to be resumed. */
-    static List<Destination> run(EffectContext activation, Destinations destinations) {
+    static List<Destination> run(Activation activation, Destinations destinations) {
         var resent = new ArrayList<Runnable>();
         for (var sequence : List.copyOf(activation.parts.outbox().sequences())) {
             var ref = receiverOf(sequence, activation);
@@ -52,7 +52,7 @@ public final class OutboxRecovery {
     }
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
-    public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
+    public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, Activation activation) {
         var surroundings = activation.host.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);

@@ -10,7 +10,7 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeliverySequence;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxSender {
     private static final long MAX_DECODED_BYTES = 1 << 20;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final StashedEffects stashed;
     private final Outbox outbox;
     private final ReceiverLocator receivers;
@@ -54,7 +54,7 @@ public final class OutboxSender {
     private List<Destination> recovered;
 
     /** {@code endActivation} is called when an outcome arrives after the journal has refused an entry. */
-    public OutboxSender(EffectContext activation, StashedEffects stashed, Runnable endActivation) {
+    public OutboxSender(Activation activation, StashedEffects stashed, Runnable endActivation) {
         this.activation = activation;
         this.stashed = stashed;
         this.endActivation = endActivation;
@@ -103,21 +103,13 @@ public final class OutboxSender {
             recovered = List.of();
             destinations.all().forEach(retries::checkUnanswered);
             closeNow();
-            activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
+            activation.afterWrite(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
         }
-        replies.offerAll();
+
         if (activation.parts.hasCalls()) {
             calls().resume();
         }
         throttle.update();
-    }
-
-    /** A restart has discarded the queued replies. */
-    public void restarted() {
-        replies.restarted();
-        if (calls != null) {
-            calls.results.restarted();
-        }
     }
 
     // ---- sending
@@ -201,7 +193,7 @@ public final class OutboxSender {
             @Override
             public void release() {
                 delivery.isCommitted = true;
-                sendNext(destination);
+                activation.run(() -> sendNext(destination));
             }
 
             @Override
@@ -215,10 +207,8 @@ public final class OutboxSender {
 
     /** Sends as much as the channel allows. */
     void sendNext(Destination destination) {
-        if (activation.isCurrent()) {
-            for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
-                send(newAttempt(destination, next, activation.nanoTime()));
-            }
+        for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
+            send(newAttempt(destination, next, activation.nanoTime()));
         }
     }
 
@@ -271,10 +261,12 @@ public final class OutboxSender {
     }
 
     void attemptEnded(DeliveryAttempt attempt, AttemptOutcome outcome) {
-        if (!activation.isCurrent()) {
+        if (!activation.run(() -> takeOutcome(attempt, outcome))) {
             endActivation.run();
-            return;
         }
+    }
+
+    private void takeOutcome(DeliveryAttempt attempt, AttemptOutcome outcome) {
         var destination = attempt.destination;
         var delivery = attempt.delivery;
         boolean isLatest = delivery.lastAttempt == attempt;
@@ -348,7 +340,7 @@ public final class OutboxSender {
                 head.entry,
                 activation.noteDeadLetter(
                         reply == null ? cause : "its reply could not be handled: " + cause, head.attempts));
-        activation.commit(
+        activation.write(
                 reply == null
                         ? activation.deadLetter(
                                 destination.receiver.path(),
@@ -369,6 +361,7 @@ public final class OutboxSender {
     void removeHead(Destination destination, PendingDelivery head, boolean mustCommit) {
         var channel = destination.channel;
         channel.removeHead();
+        replies.forget(destination);
         activation.failures.clear(head.entry);
         throttle.progressed();
         if (channel.head() == null) {
@@ -378,7 +371,7 @@ public final class OutboxSender {
         boolean closes = sequence != destination.current && sequence.isDone();
         if (closes || mustCommit && channel.head() != null) {
             channel.awaitCommit();
-            activation.commitThen(() -> {
+            activation.afterWrite(() -> {
                 if (closes && destination.sequences.remove(sequence)) {
                     // First, so that it fences off a previous activation.
                     closer.prepare(sequence, destination, true).run();
@@ -392,8 +385,8 @@ public final class OutboxSender {
         activation.bookkeeping.writeLater();
     }
 
-    /** Re-evaluates backpressure after a reply has been handled. */
-    void replyEnded() {
+    /** Re-evaluates backpressure after a reply has been queued or handled. */
+    void updateThrottle() {
         throttle.update();
     }
 
@@ -517,7 +510,7 @@ public final class OutboxSender {
         if (head.lastAttempt != null) {
             head.lastAttempt.withdraw();
         }
-        replies.forget(destination);
+
         removeHead(destination, head, true);
         if (!recovered.contains(destination)) {
             retries.resumeAfterDeadLetter(destination);

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.CallTable;
 import java.util.Collection;
 import java.util.List;
@@ -31,14 +31,14 @@ final class PromiseChecks {
 
     private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final CallTable table;
     private final Collection<OpenCall> open;
     private long lastRunMillis;
     private long nextRunMillis = WakeTime.NEVER;
 
     /** {@code open} is a view of the caller's calls. */
-    PromiseChecks(EffectContext activation, Collection<OpenCall> open) {
+    PromiseChecks(Activation activation, Collection<OpenCall> open) {
         this.activation = activation;
         this.open = open;
         table = activation.parts.calls();
@@ -75,7 +75,7 @@ final class PromiseChecks {
         if (!calls.isEmpty()) {
             table.checkAt(nextRunMillis);
             table.writeSoon();
-            activation.commit();
+            activation.write();
         }
     }
 

@@ -4,8 +4,8 @@ import dev.casty.ActorFailedException;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StoredReply;
@@ -34,7 +34,7 @@ final class ReplyReleases {
 
     private static final int OUTCOME_BYTES = 512;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final ActivationTimer timer;
     private final Map<DeliverySequence, Destination> sequences = new LinkedHashMap<>();
     private final List<Release> fetched = new ArrayList<>();
@@ -45,7 +45,7 @@ final class ReplyReleases {
     private record Release(
             CallPeer receiver, CallSignal signal, @Nullable Destination resumed) {}
 
-    ReplyReleases(EffectContext activation) {
+    ReplyReleases(Activation activation) {
         this.activation = activation;
         timer = ActivationTimer.approximate(activation, this::commit);
     }
@@ -100,7 +100,7 @@ final class ReplyReleases {
         bytes = 0;
         uncommitted++;
         activation.parts.calls().writeSoon();
-        activation.commitThen(() -> {
+        activation.afterWrite(() -> {
             uncommitted--;
             batch.forEach(each -> each.receiver().signal(each.signal(), outcome -> resume(each.resumed())));
         });

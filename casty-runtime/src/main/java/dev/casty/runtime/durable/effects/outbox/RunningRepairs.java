@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectIds;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 
 /** Lists and repairs the effects of a running actor, without ending its activation. Confined to the actor's thread. */
 public final class RunningRepairs implements PartRepairs.Listener {
-    private final EffectContext activation;
+    private final Activation activation;
     private final Supplier<OutboxSender> sender;
     private final Instant firstListed;
 
-    public RunningRepairs(EffectContext activation, Supplier<OutboxSender> sender) {
+    public RunningRepairs(Activation activation, Supplier<OutboxSender> sender) {
         this.activation = activation;
         this.sender = sender;
         firstListed = activation.system.clock().instant();
@@ -37,7 +37,7 @@ public final class RunningRepairs implements PartRepairs.Listener {
         }
         var outcome = new PartRepairs(activation.parts, this, activation.system.events(), activation.wallMillis())
                 .apply(repair);
-        activation.commit(new DeferredEffect() {
+        activation.write(new DeferredEffect() {
             @Override
             public void release() {
                 done.accept(outcome);
@@ -84,7 +84,7 @@ public final class RunningRepairs implements PartRepairs.Listener {
         if (destination != null) {
             var delivery = new PendingDelivery(entry);
             destination.channel.add(delivery);
-            activation.commitThen(() -> {
+            activation.afterWrite(() -> {
                 delivery.isCommitted = true;
                 sender.get().sendNext(destination);
             });

@@ -4,7 +4,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.RetrySettings;
@@ -20,10 +20,10 @@ final class SenderTerms {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final long channel;
 
-    SenderTerms(EffectContext activation) {
+    SenderTerms(Activation activation) {
         this.activation = activation;
         channel = hash(activation.host.storedPath(activation.path));
     }

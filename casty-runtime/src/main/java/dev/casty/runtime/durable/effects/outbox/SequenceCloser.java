@@ -7,8 +7,8 @@ import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.retry.AttemptHistory;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +31,7 @@ final class SequenceCloser {
     /** A sender is busy while it adds deliveries at shorter intervals. */
     private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(7);
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Set<Closing> inProgress = new LinkedHashSet<>();
     /** The number of closings that don't wait for the next entry of either side. */
     private int urgent;
@@ -43,7 +43,7 @@ final class SequenceCloser {
     /** A closed sequence that is still in the outbox. */
     private @Nullable DeliverySequence last;
 
-    SequenceCloser(EffectContext activation) {
+    SequenceCloser(Activation activation) {
         this.activation = activation;
     }
 

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects.outbox;
 
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
-import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
 import java.util.ArrayList;
@@ -18,15 +18,14 @@ final class SequenceSweeper {
     /** Idle sequences are closed before the next sweep once their last deliveries add up to this size. */
     private static final long MAX_RETAINED_BYTES = 8 << 20;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final Destinations destinations;
     private final SequenceCloser closer;
     private final DeliveryRetries retries;
     private final ActivationTimer timer;
     private long retainedBytes;
 
-    SequenceSweeper(
-            EffectContext activation, Destinations destinations, SequenceCloser closer, DeliveryRetries retries) {
+    SequenceSweeper(Activation activation, Destinations destinations, SequenceCloser closer, DeliveryRetries retries) {
         this.activation = activation;
         this.destinations = destinations;
         this.closer = closer;

@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence.DeadLetter;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * Keeps the messages that a saga can't act on as dead letters, which an operator can list, resend and drop, and which
  * are erased like any others. All changes are part of the running handler's change.
  */
-record SagaDeadLetters(EffectContext activation, Supplier<RunningRepairs> repairs) {
+record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) {
     /** Keeps a message for the saga itself. */
     void keep(Object message, String cause) {
         keep(activation.encode(message, activation.type()), message, cause);
@@ -82,7 +82,7 @@ record SagaDeadLetters(EffectContext activation, Supplier<RunningRepairs> repair
                 activation.parts.outbox().drop(entry);
                 repairs.get().dropped(entry);
                 activation.system.changedActors().add(activation.path);
-                activation.commit();
+                activation.write();
             }
         })));
     }

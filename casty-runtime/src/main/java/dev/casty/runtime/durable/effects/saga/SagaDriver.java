@@ -96,10 +96,7 @@ final class SagaDriver<R extends @Nullable Object> {
         var required = machine().beforeAttempt();
         if (!required.equals(state()) && !state.step().equals(session.unattempted)) {
             store(required);
-            var persistence = session.activation.host.persistence();
-            persistence.end(saga);
-            persistence.begin();
-            persistence.awaitWrites();
+            session.activation.host.turn().checkpoint();
         }
         session.unattempted = "";
         session.attempted = state.step();

@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.saga.SagaInterpreter.Sender;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.saga.SagaStatus.Phase;
@@ -24,7 +24,7 @@ record SagaInbox(
         SagaSession session,
         SagaDriver<?> driver,
         SagaMethods methods,
-        Sender sender) {
+        Way way) {
     /** The cause of the dead letters that a start takes back. It is stored. */
     private static final String BEFORE_START = "it has arrived before the saga's start";
 
@@ -36,19 +36,19 @@ record SagaInbox(
 
     /** Refuses a request in such a way that it can be repeated after the start. */
     void refuseForNow() {
-        if (sender == Sender.ONCE) {
+        if (way == Way.ONCE) {
             throw notStarted(); // a refusal would be stored, and repeated
         }
         context.refuse(notStarted());
     }
 
     void holdUntilStart(Object message) {
-        if (sender == Sender.WAITS || sender == Sender.ONCE) {
+        if (way.isAnswered()) {
             refuseForNow();
             return;
         }
         session.deadLetters.keep(message, BEFORE_START + ", and is handled if that follows within its retention time");
-        session.activation.host.persistence().refused();
+        session.activation.host.turn().recordsRefusal();
     }
 
     /** Has the messages handled that were waiting for the start, unless they may be late ones for an earlier run. */
@@ -114,18 +114,18 @@ record SagaInbox(
 
     /** Refuses a message of the application. If no sender learns of that, the message is kept. */
     void refuseOrKeep(Object message, Throwable refusal) {
-        if (sender == Sender.WAITS || sender == Sender.ONCE) {
+        if (way.isAnswered()) {
             context.refuse(refusal);
         } else {
             session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
-            session.activation.host.persistence().refused();
+            session.activation.host.turn().recordsRefusal();
         }
     }
 
     /** The runtime reports the refusal of a delivery, but not that of a plain message. */
     void refuse(Object message, Throwable cause) {
         context.refuse(cause);
-        if (sender == Sender.SENDS) {
+        if (way == Way.SEND) {
             var activation = session.activation;
             var reason = "the saga has refused it: " + Descriptions.describe(cause);
             activation

@@ -3,7 +3,9 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.ReplyTo;
 import dev.casty.RequestConflictException;
 import dev.casty.Result;
+import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
@@ -21,20 +23,12 @@ import dev.casty.spi.SagaRun;
 import dev.casty.spi.SagaStep;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Handles one message of a saga, by turning it into an event of the {@link SagaMachine}. */
 public final class SagaInterpreter<R extends @Nullable Object> implements SagaRun<R> {
-    /** How the message was sent, which determines who learns of its refusal. */
-    public enum Sender {
-        /** With an ask or a call. */
-        WAITS,
-        ONCE,
-        /** As a delivery or a reminder. */
-        DELIVERS,
-        SENDS
-    }
 
     private final SagaActor<R> saga;
     private final GeneratedContext<?> context;
@@ -46,20 +40,21 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     private final SagaInbox inbox;
 
     public SagaInterpreter(
-            SagaActor<R> saga,
-            GeneratedContext<?> context,
-            ActorCell cell,
-            Refusals refusals,
-            SagaSession session,
-            Sender sender) {
+            SagaActor<R> saga, GeneratedContext<?> context, ActorCell cell, Refusals refusals, SagaSession session) {
         this.saga = saga;
         this.context = context;
         this.cell = cell;
         this.session = session;
         driver = new SagaDriver<>(saga, context, cell, session);
-        methods = new SagaMethods(saga, session, refusals);
+        methods = new SagaMethods(saga, context, session, refusals);
         steps = new SagaSteps(context, session, driver, methods);
-        inbox = new SagaInbox(saga, context, session, driver, methods, sender);
+        inbox = new SagaInbox(
+                saga,
+                context,
+                session,
+                driver,
+                methods,
+                session.activation.host.turn().actor().input().way());
     }
 
     private boolean isStarted() {
@@ -127,7 +122,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     public void result(ReplyTo<R> waiter) throws Exception {
         if (isStarted()) {
             driver.results.add(waiter);
-        } else if (inbox.sender() == Sender.ONCE) {
+        } else if (inbox.way() == Way.ONCE) {
             inbox.refuseForNow();
         } else {
             waiter.fail(inbox.notStarted());
@@ -190,7 +185,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
 
     private void resumeBlocked(SagaState state) throws Exception {
         boolean isDropped = session.deadLetters.find(SagaStatus.NEEDS_OPERATOR).isEmpty();
-        if (isDropped && state.work().isUndo() && state.work().calls() > 0 && inbox.sender() != Sender.DELIVERS) {
+        if (isDropped && state.work().isUndo() && state.work().calls() > 0 && inbox.way() != Way.EFFECT) {
             driver.interrupt(driver.machine().skip());
         } else if (!driver.takesResolve()
                 && obstacleTo(Resolve.retry(state.step())).isEmpty()) {
@@ -323,7 +318,8 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
 
     @Override
     public void answered(Result<?> result) throws Exception {
-        var message = (CallResult) session.activation.host.currentMessage();
+        var message = (CallResult)
+                Objects.requireNonNull(session.activation.host.turn().actor().current(), "message");
         if (isStarted()) {
             steps.answered(message);
         } else {

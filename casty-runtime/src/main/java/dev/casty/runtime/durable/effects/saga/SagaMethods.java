@@ -4,9 +4,11 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.saga.StepId;
 import dev.casty.saga.StepRefusedException;
+import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaActor;
 import dev.casty.spi.SagaRun;
 import dev.casty.spi.SagaStep;
@@ -14,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the methods of the user's class, and tells their refusals from their failures. */
-record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refusals) {
+record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession session, SagaRun.Refusals refusals) {
     private static final int MAX_REASON_LENGTH = 450;
 
     /** A call into the user's class. */
@@ -71,7 +73,7 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
     void handleResult(CallResult message) throws Exception {
         boolean isHandled;
         try {
-            isHandled = session.activation.host.handleResult(message);
+            isHandled = message.passTo(session.activation.type(), saga, context);
         } catch (Exception | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -90,7 +92,10 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         try {
             body.run();
             return new Returned(
-                    session.leave(), refusal.get(), refusal.get() != null && type.hasLosslessDefaults(), false);
+                    session.leave(),
+                    refusal.get(),
+                    refusal.get() != null && Policy.of(type).rollsBackEveryRefusal(),
+                    false);
         } catch (Exception e) {
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)
@@ -111,7 +116,7 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         if (refusal == null || !returned.isThrown()) {
             return returned;
         }
-        session.activation.host.rollBackInPlace(refusal);
+        session.activation.host.turn().rollBack(refusal);
         return new Returned(0, refusal, true, returned.isAbort());
     }
 

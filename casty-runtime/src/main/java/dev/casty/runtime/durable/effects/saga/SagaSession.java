@@ -3,11 +3,13 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.retry.RetryPolicy;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
 import dev.casty.spi.SagaStep;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ public final class SagaSession {
         UNDO
     }
 
-    final EffectContext activation;
+    final Activation activation;
     final SagaNotes notes;
     final SagaDeadLetters deadLetters;
     final Supplier<OutboxSender> sender;
@@ -54,7 +56,7 @@ public final class SagaSession {
     private int calls;
     private boolean hasDelivered;
 
-    public SagaSession(EffectContext activation, Supplier<OutboxSender> sender, Supplier<RunningRepairs> repairs) {
+    public SagaSession(Activation activation, Supplier<OutboxSender> sender, Supplier<RunningRepairs> repairs) {
         this.activation = activation;
         this.sender = sender;
         notes = new SagaNotes(activation.parts);
@@ -129,10 +131,10 @@ public final class SagaSession {
 
     /** Removes the texts of failures, and lets an erasure follow the messages that the saga has stored for later steps. */
     public void erase() {
-        var progress = activation.host.sagaProgress();
-        if (progress != null) {
+        if (activation.host.instance() instanceof SagaActor<?> saga
+                && saga.sagaProgress() instanceof SagaProgress progress) {
             progress.early().forEach((step, early) -> notes.setEarly(step, early.encodedMessage()));
-            activation.host.sagaProgress(SagaLedger.erased(progress));
+            saga.sagaProgress(SagaLedger.erased(progress));
         }
         var ledger = notes.ledger();
         if (ledger != null) {
@@ -143,8 +145,8 @@ public final class SagaSession {
 
     /** Called within the deleting handler's change. */
     public void deleted() {
-        var progress = activation.host.sagaProgress();
-        if (progress != null) {
+        if (activation.host.instance() instanceof SagaActor<?> saga
+                && saga.sagaProgress() instanceof SagaProgress progress) {
             progress.early().values().forEach(each -> deadLetters.keep(each, "the saga was deleted before its step"));
         }
         notes.clear();

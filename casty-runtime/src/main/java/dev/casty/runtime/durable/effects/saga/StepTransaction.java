@@ -1,11 +1,12 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.host.TransactionObserver;
-import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Work;
 import dev.casty.saga.StepId;
 import dev.casty.saga.StepRefusedException;
+import dev.casty.spi.Outcome;
 import dev.casty.spi.SagaStep;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class StepTransaction implements TransactionObserver {
     /** Exceeds any retention time. */
     private static final long LONG_AGO_MILLIS = Long.MAX_VALUE / 4;
 
-    private final EffectContext activation;
+    private final Activation activation;
     private final SagaDriver<?> driver;
     private final SagaStep step;
     private final StepId stepId;
@@ -32,7 +33,7 @@ final class StepTransaction implements TransactionObserver {
     private @Nullable Outcome outcome;
     private @Nullable RuntimeException refusal;
 
-    StepTransaction(EffectContext activation, SagaDriver<?> driver, StepId stepId) {
+    StepTransaction(Activation activation, SagaDriver<?> driver, StepId stepId) {
         this.activation = activation;
         this.driver = driver;
         this.stepId = stepId;

@@ -5,7 +5,6 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
@@ -14,25 +13,28 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.durable.raw.RequiredComponentException;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
 import dev.casty.stream.Emitted;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context that the delivery and reminder components share during one activation of a durable actor. It is closed
- * when the actor stops, passivates, moves, deletes its state or has to read it again; nothing is retried after that.
- * Confined to the actor's thread.
+ * One stay of a durable actor in memory, as the components that carry out its effects share it. It ends when the actor stops,
+ * passivates, moves, deletes its state or has to read it again; nothing is retried after that. Confined to the actor's thread.
+ *
+ * <p>Outside of a handler, components run only through {@link #run}. That calls them only while the activation is current, and
+ * commits once afterward, so that none of them has to reckon with a commit that fails halfway through its work.
  */
-public final class EffectContext {
+public final class Activation {
     /** Odd, so that different entries give different products, and far from small numbers. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
@@ -44,6 +46,7 @@ public final class EffectContext {
     public final StateParts parts;
     public final FailureTracker failures;
     public final Bookkeeping bookkeeping;
+    public final Inbox inbox;
     public final String path;
     /** The journal generation in which the state was read. */
     private final long generation;
@@ -61,8 +64,12 @@ public final class EffectContext {
     private volatile boolean isClosed;
 
     private @Nullable RelayCompaction compaction;
+    private boolean isInTask;
 
-    public EffectContext(EffectHost host, SystemEffects system, StateParts parts) {
+    /** The effects that wait for the entry with which the running task ends; null if it has asked for none. */
+    private @Nullable List<DeferredEffect> afterEntry;
+
+    public Activation(EffectHost host, SystemEffects system, StateParts parts) {
         this.host = host;
         this.system = system;
         this.parts = parts;
@@ -70,6 +77,7 @@ public final class EffectContext {
         generation = host.persistence().ownership().generation();
         failures = new FailureTracker(path, type().actorClass(), system);
         bookkeeping = new Bookkeeping(this);
+        inbox = new Inbox(this);
         var retries = parts.retries();
         if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId()) {
             resumedReminders = parts.reminders().all().map(Reminder::name).collect(Collectors.toSet());
@@ -123,33 +131,86 @@ public final class EffectContext {
         return !isClosed && host.persistence().state().partsIfAny() == parts;
     }
 
-    /** Whether the actor has an instance that can handle an {@link EffectMessage} now. */
+    /** Whether the actor has an instance that can handle a message now. */
     public boolean canHandle() {
         var status = host.status();
         return status == EffectHost.Status.RUNNING || status == EffectHost.Status.THROTTLED;
     }
 
     public void close() {
+        bookkeeping.close(isCurrent());
         isClosed = true;
         List.copyOf(timers).forEach(ActivationTimer::cancel);
     }
 
-    /** Returns the timers that are set. */
-    Set<ActivationTimer> timers() {
-        return timers;
+    /** Registers a timer that is being set, unless the activation has ended. */
+    boolean add(ActivationTimer timer) {
+        return isCurrent() && timers.add(timer);
     }
 
-    /** Runs a task between two messages, unless the activation has ended by then. Any thread. */
+    void remove(ActivationTimer timer) {
+        timers.remove(timer);
+    }
+
+    // ---- tasks
+
+    /** Runs a task, and then writes the entry that it has asked for. Returns null without running it if the activation has ended. */
+    public <T> @Nullable T call(Supplier<@Nullable T> task) {
+        if (!isCurrent()) {
+            return null;
+        } else if (isInTask) {
+            return task.get();
+        }
+        isInTask = true;
+        try {
+            return task.get();
+        } finally {
+            isInTask = false;
+            commit();
+        }
+    }
+
+    /** Like {@link #call}, and false if the activation has ended. */
+    public boolean test(Supplier<@Nullable Boolean> task) {
+        return Boolean.TRUE.equals(call(task));
+    }
+
+    /** Like {@link #call}. Returns whether the task has run. */
+    public boolean run(Runnable task) {
+        return test(() -> {
+            task.run();
+            return true;
+        });
+    }
+
+    /** {@linkplain #run Runs} a task between two messages. Any thread. */
     public void runInTurn(Runnable task) {
         if (isClosed) {
             return; // a turn would reactivate a keyed actor that has stopped
         }
-        host.runInTurn(() -> {
-            if (isCurrent()) {
-                host.revalidateSoon();
-                task.run();
-            }
-        });
+        host.runInTurn(() -> run(() -> {
+            host.revalidateSoon();
+            task.run();
+        }));
+    }
+
+    private void commit() {
+        var effects = afterEntry;
+        if (effects == null) {
+            return;
+        }
+        afterEntry = null;
+        parts.writeBookkeepingSoon();
+        if (parts.hasOutbox() && isRelay()) {
+            compaction = compaction == null ? new RelayCompaction(this) : compaction;
+            compaction.beforeCommit();
+        }
+        if (host.persistence().effects().isHolding()) {
+            effects.forEach(this::hold);
+        } else {
+            host.commit(effects);
+        }
+        bookkeeping.committed();
     }
 
     // ---- the journal
@@ -159,29 +220,40 @@ public final class EffectContext {
         host.persistence().effects().hold(effect);
     }
 
-    /** Writes the bookkeeping now. Not from within a handler. */
-    public void commit() {
-        commit(null);
+    /** Makes the running task end with an entry. */
+    public void write() {
+        write(null);
     }
 
-    /** Writes the bookkeeping now, and runs a task in the actor's turn when it is durable. */
-    public void commitThen(Runnable task) {
-        commit(DeferredEffect.of(() -> runInTurn(task)));
-    }
-
-    public void commit(@Nullable DeferredEffect then) {
-        parts.writeBookkeepingSoon();
-        if (parts.hasOutbox() && isRelay()) {
-            compaction = compaction == null ? new RelayCompaction(this) : compaction;
-            compaction.beforeCommit();
+    /** Makes the running task end with an entry, and releases an effect when that is durable. */
+    public void write(@Nullable DeferredEffect then) {
+        afterEntry = afterEntry == null ? new ArrayList<>(1) : afterEntry;
+        if (then != null) {
+            afterEntry.add(then);
         }
-        host.commit(then);
+        if (!isInTask) {
+            commit();
+        }
     }
 
-    /** Like {@link #commit}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
-    public void commitRefusal(@Nullable DeferredEffect then) {
-        host.persistence().refused();
-        commit(then);
+    /** Makes the running task end with an entry, and runs another task when that is durable. */
+    public void afterWrite(Runnable task) {
+        write(DeferredEffect.of(() -> runInTurn(task)));
+    }
+
+    /** Like {@link #write}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
+    public void writeRefusal(@Nullable DeferredEffect then) {
+        host.turn().recordsRefusal();
+        write(then);
+    }
+
+    /** Releases an effect when all changes so far are durable, without asking for an entry. */
+    public void whenDurable(DeferredEffect effect) {
+        if (afterEntry == null) {
+            host.turn().actor().afterCommit(effect);
+        } else {
+            afterEntry.add(effect);
+        }
     }
 
     /** Stores the spec from which the actor is reactivated, if it can be encoded and is not stored yet. */
@@ -246,16 +318,6 @@ public final class EffectContext {
         return RetryPolicy.defaultAttempts(host.plan().supervision(), type());
     }
 
-    /** Records a failure of this actor's handler for a reply or a stashed message. */
-    public AttemptHistory handlerFailed(
-            FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause, boolean isRefusal) {
-        if (cause instanceof RequiredComponentException) {
-            return failures.missed(subject, cause); // a release with the component will handle it
-        }
-        boolean isLast = !terms.kind().isNeverGivenUp() && (isRefusal || RetryPolicy.aborts(message, type(), cause));
-        return failures.failed(subject, RetryPolicy.of(terms), isLast, cause);
-    }
-
     /**
      * Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by.
      */
@@ -267,6 +329,16 @@ public final class EffectContext {
     public String noteDeadLetter(String cause, int attempts) {
         system.changedActors().add(path);
         return new DeadLetterNote(cause, attempts, system.clock().instant()).text();
+    }
+
+    /**
+     * Reports an effect that its handler has refused without a rollback. It counts as handled, so the report doesn't wait for the
+     * commit, whose outcome this activation may never learn.
+     */
+    public void reportRefused(Object message, Throwable cause) {
+        var reason = "its handler refused it: " + Descriptions.describe(cause);
+        system.events().publishRefusedEffect(new SystemEvent.DeadLetter(path, message, reason), type().actorClass());
+        host.turn().recordsRefusal();
     }
 
     /** Returns the effect that reports a dead letter. */

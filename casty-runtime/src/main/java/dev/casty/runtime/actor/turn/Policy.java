@@ -1,0 +1,47 @@
+package dev.casty.runtime.actor.turn;
+
+import dev.casty.spi.ActorType;
+
+/** The rules that depend on the version of the defaults with which a class was compiled; see {@code docs/reference/defaults.md}. */
+public enum Policy {
+    V1,
+    V2;
+
+    /** The defaults concern only durable actors. */
+    public static Policy of(ActorType<?, ?> type) {
+        return type.durable() && type.defaults() >= 2 ? V2 : V1;
+    }
+
+    /** Whether a refusal without an exception, such as {@code ctx.refuse}, rolls its handler back too. */
+    public boolean rollsBackEveryRefusal() {
+        return this != V1;
+    }
+
+    /**
+     * Whether a handler's timers, children, watches and callbacks are undone even if it has failed, or has refused without
+     * changing a field. A new child then starts only after the commit.
+     */
+    public boolean undoesEveryAction() {
+        return this != V1;
+    }
+
+    /** Whether the messages of a hook that sees rolled-back fields are discarded after any failure, and not only after an abort. */
+    public boolean discardsEffectsOfStaleHooks() {
+        return this != V1;
+    }
+
+    /** Whether a failing effect is retried until it succeeds. Its sender's backlog is then bounded, and its restarts have no backoff. */
+    public boolean retriesWithoutLimit() {
+        return this != V1;
+    }
+
+    /** Whether a timer that the start hook repeats after a restart keeps its due time. */
+    public boolean keepsDueTimes() {
+        return this != V1;
+    }
+
+    /** Whether request ids are kept for their whole retention time, unless the class sets a count. */
+    public boolean keepsAllRequestIds() {
+        return this != V1;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What a turn takes and yields: the ways in which a message arrives, the endings of its handler, and the rules that depend on the
+ * version of the defaults.
+ */
+@NullMarked
+package dev.casty.runtime.actor.turn;
+
+import org.jspecify.annotations.NullMarked;

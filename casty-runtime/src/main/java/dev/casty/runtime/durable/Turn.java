@@ -1,0 +1,504 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.Refusals;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.supervision.ActorFailure;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Ending;
+import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.storage.commit.Commit;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unit of work of a durable actor. Every message, hook, callback and piece of bookkeeping runs as a turn, which happens
+ * whole or leaves no trace. A transaction is one turn with several messages. There is one instance for each activation, and it
+ * is confined to the actor's thread.
+ *
+ * <p>A turn collects first and acts later. Its changes to the state are detected when it ends, and its outgoing effects wait
+ * in {@link DeferredEffects} until those are durable. Its actions in memory are {@link Intents}: one that ends earlier work
+ * waits for the turn's end, and one that starts work registers how to undo it.
+ *
+ * <p>A refusal or an abort restores the fields in place, so that the timers, children and callbacks of earlier turns stay
+ * valid. A failure leaves the instance to supervision, and nothing is written from it any more.
+ */
+public final class Turn {
+    /** What an action concerns, as far as a rollback has to tell. */
+    public enum Target {
+        /** A timer or a child, whose handle may be in a field that no rollback restores. */
+        HANDLE,
+        /** A timer for the class of the current message. A refusal leaves it, so that it doesn't end a periodic job. */
+        OWN_TIMER,
+        OTHER
+    }
+
+    /** A call into user code. */
+    @FunctionalInterface
+    public interface Hook {
+        void run() throws Throwable;
+    }
+
+    /** Whether the instance's fields may be written. */
+    private enum Fields {
+        CURRENT,
+        ROLLED_BACK,
+        /** Rolled back by a transaction. */
+        ABORTED
+    }
+
+    private final TurnHost actor;
+    private final Persistence persistence;
+    private @Nullable Intents intents;
+    private Fields fields = Fields.CURRENT;
+
+    /** The cause of a rollback after which the instance has to be replaced nonetheless. */
+    private @Nullable Throwable staleCause;
+
+    public Turn(TurnHost actor, Persistence persistence) {
+        this.actor = actor;
+        this.persistence = persistence;
+    }
+
+    public TurnHost actor() {
+        return actor;
+    }
+
+    public Persistence persistence() {
+        return persistence;
+    }
+
+    private DeferredEffects effects() {
+        return persistence.effects();
+    }
+
+    private Policy policy() {
+        return Policy.of(actor.actorType());
+    }
+
+    private String currentName() {
+        return Descriptions.name(Objects.requireNonNull(actor.current(), "message"));
+    }
+
+    /** Restores the state into an instance, together with its behaviors. */
+    public void recover(Object instance) {
+        actor.restoreBehaviors(persistence.recover(instance));
+        fields = Fields.CURRENT;
+    }
+
+    // ---- the ways in
+
+    /** Handles a message, and supervises its failure. */
+    public Ending run(Input input) {
+        boolean isHeld = isInTransaction();
+        if (!isHeld) {
+            effects().begin();
+        }
+        var ending = withRefusal(actor.invoke(input));
+        var asked = collected().asked;
+        try {
+            end(input, ending);
+        } catch (Throwable e) { // from a codec, or from a @SaveState, @LoadState or @View method
+            ending = new Ending.Failed(e);
+            fail(e);
+        }
+        input.ended(actor, ending);
+        if (ending instanceof Ending.Failed(var cause)) {
+            warnOfRepeatedAsk(input, asked);
+            var failure = isHeld
+                    ? new ActorFailure(cause, actor.current())
+                    : new ActorFailure(cause, actor.current(), input.way().isRetried(), input.effectId());
+            actor.failed(failure, fields == Fields.CURRENT);
+        } else if (!isHeld) {
+            replaceIfStale();
+        }
+        return ending;
+    }
+
+    private Ending withRefusal(Ending ending) {
+        var cause = collected().refusal;
+        if (cause == null || !(ending instanceof Ending.Returned)) {
+            return ending;
+        } else if (ending instanceof Ending.Stashed) {
+            var text = actor.path() + " must not both stash and refuse " + currentName();
+            return new Ending.Failed(new IllegalStateException(text, cause));
+        }
+        return new Ending.Refused(Refusals.mark(actor.actorType(), cause, actor.events()));
+    }
+
+    private void end(Input input, Ending ending) {
+        switch (ending) {
+            case Ending.Returned returned -> complete(input, ending);
+            case Ending.Refused(var cause) -> {
+                restore(DeclaredRefusal.unwrap(cause), true);
+                complete(input, ending);
+            }
+            case Ending.Unhandled unhandled -> {
+                persistence.state().rollBack(); // admitting the message may have changed a part
+                complete(input, ending);
+            }
+            case Ending.Failed(var cause)
+            when isRetriedInPlace(input, cause) -> {
+                restore(cause, false);
+                commit();
+            }
+            case Ending.Failed(var cause) -> fail(cause);
+        }
+    }
+
+    private void complete(Input input, Ending ending) {
+        input.complete(actor, ending);
+        if (!isInTransaction()) {
+            commit();
+        }
+    }
+
+    private boolean isRetriedInPlace(Input input, Throwable cause) {
+        return cause instanceof Exception
+                && !(cause instanceof JournalException)
+                && !isInTransaction()
+                && persistence.canRestoreFields()
+                && !collected().isIrreversible
+                && actor.skipsRestart(input.effectId());
+    }
+
+    /** A rollback doesn't take back what the handler has asked for. */
+    private void warnOfRepeatedAsk(Input input, @Nullable String asked) {
+        if (asked != null && input.way().isRetried() && actor.isDurable()) {
+            var text = actor.path() + " has failed while handling " + currentName() + " after it had asked " + asked
+                    + ", and each retry asks again. If that changes anything, use ctx.deliverTo(...), ctx.call(...) or"
+                    + " once(id)";
+            actor.events().warn(actor.actorType().actorClass(), text);
+        }
+    }
+
+    /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */
+    public void run(Hook body) throws Throwable {
+        effects().begin();
+        body.run();
+        if (discardsEffects()) {
+            // A reply that another thread sends during the hook fails too, and its caller must see a rejected write.
+            discard(Objects.requireNonNullElseGet(
+                    persistence.writeFailure(),
+                    () -> new IllegalStateException("the hook has seen fields that were rolled back")));
+        }
+        commit();
+    }
+
+    /** The changes of a hook that sees rolled-back fields are discarded, so a message that pays out a field would create money. */
+    private boolean discardsEffects() {
+        return fields == Fields.ABORTED || fields == Fields.ROLLED_BACK && policy().discardsEffectsOfStaleHooks();
+    }
+
+    /**
+     * Writes the changes of the state's parts outside of a handler.
+     *
+     * @param instance the running instance, whose changes are written too; null if there is none
+     * @param then released when the entry, and every entry before it, is durable
+     */
+    public void commit(@Nullable Object instance, List<DeferredEffect> then) {
+        effects().begin();
+        then.forEach(effects()::hold);
+        try {
+            persistence.appendBookkeeping(ifCurrent(instance), writes());
+        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+            actor.failed(new ActorFailure(e, null), false);
+            return;
+        }
+        finish();
+    }
+
+    /** Called after the stop hook, whose write is the last one that can include a snapshot. */
+    public void afterStopHook(boolean isPassivating) {
+        if (fields == Fields.CURRENT) {
+            persistence.compact(actor.instance(), isPassivating);
+        }
+    }
+
+    // ---- collecting
+
+    private Intents collected() {
+        return intents == null ? Intents.NONE : intents;
+    }
+
+    private Intents intents() {
+        if (intents == null) {
+            intents = new Intents();
+        }
+        return intents;
+    }
+
+    /** Whether a handler or hook is running that may be undone. If not, its actions take effect at once. */
+    public boolean isReversible() {
+        return effects().isHolding() && (persistence.canRestoreFields() || isInTransaction());
+    }
+
+    /** Whether a failure undoes the running turn's actions too. */
+    public boolean undoesEveryAction() {
+        return isInTransaction() || policy().undoesEveryAction();
+    }
+
+    /** Defers an action until the turn has succeeded. It precedes the next message, so it doesn't wait for the journal. */
+    public void atEnd(Target target, Runnable action) {
+        intents().atEnd(target, action);
+    }
+
+    public void onRollback(Target target, Runnable undo) {
+        intents().onRollback(target, undo);
+    }
+
+    /** Performs the deferred actions now, because the next one depends on them. Only a restart undoes that. */
+    public void actNow() {
+        intents().act();
+        cantUndo();
+    }
+
+    /** Notes that a rollback of this turn needs a restart. */
+    public void cantUndo() {
+        intents().isIrreversible = true;
+    }
+
+    public void stopAtEnd() {
+        intents().stops = true;
+    }
+
+    /** Makes the running handler end as if it had thrown this refusal. */
+    public void refuseAtEnd(Throwable cause) {
+        intents().refusal = cause;
+    }
+
+    /** Deletes the state and stops the actor if the turn succeeds. */
+    public void deleteAtEnd() {
+        intents().deletes = true;
+    }
+
+    public boolean isDeleting() {
+        return collected().deletes;
+    }
+
+    /** Erases the storage if the running turn succeeds, or else with the next one. */
+    public void eraseAtEnd(Rewrite rewrite) {
+        intents().erasure = rewrite;
+    }
+
+    /** Makes the next bookkeeping a snapshot, if it has an instance or the state is a tombstone. */
+    public void snapshotAtEnd() {
+        intents().needsSnapshot = true;
+    }
+
+    /**
+     * Notes that the running or next turn records the refusal of a message. If nothing else changes, a keyed actor without a
+     * state keeps that record as a tombstone, which expires.
+     */
+    public void recordsRefusal() {
+        intents().recordsRefusal = true;
+    }
+
+    /** Notes that the running handler blocks on a durable actor, with an ask that is not idempotent. */
+    public void asks(String path) {
+        intents().asked = path;
+    }
+
+    /** See {@link DeferredEffects#beforeBlocking}. */
+    public void beforeBlocking() {
+        if (effects().isHolding() && discardsEffects()) {
+            throw new IllegalStateException(
+                    actor.path() + " must not ask another actor in a hook that sees fields which were rolled back");
+        }
+        effects().beforeBlocking();
+    }
+
+    // ---- committing
+
+    /** The actions come first, so that the receiver of a reply finds the name of a stopped actor free. */
+    private void commit() {
+        act();
+        append();
+        finish();
+    }
+
+    private void act() {
+        if (intents != null) {
+            intents.act();
+        }
+        if (collected().stops) {
+            actor.requestStop();
+        }
+    }
+
+    private void append() {
+        persistence.append(ifCurrent(actor.instance()), writes());
+    }
+
+    private @Nullable Object ifCurrent(@Nullable Object instance) {
+        return fields == Fields.CURRENT ? instance : null;
+    }
+
+    private Intents writes() {
+        if (intents != null && fields != Fields.CURRENT) {
+            intents.erasure = null;
+        }
+        return collected();
+    }
+
+    /** Ends the turn. Its effects now wait for the last change. */
+    private void finish() {
+        var done = collected();
+        intents = null;
+        if (done.deletes) {
+            actor.requestStop();
+        }
+        if (done.hasUndo() && policy().undoesEveryAction()) {
+            effects().hold(done);
+        }
+        effects().end(persistence.isLoaded());
+    }
+
+    /** Commits what the running handler has done so far, and blocks until that is durable. */
+    public void checkpoint() {
+        commit();
+        effects().begin();
+        persistence.awaitWrites();
+    }
+
+    // ---- rolling back
+
+    /** Undoes what the running handler has done so far, as after a refusal. It may go on to make new changes. */
+    public void rollBack(Throwable refusal) {
+        restore(refusal, true);
+        actor.forgetAnswer();
+    }
+
+    /**
+     * Rolls the turn back in place. That creates new objects for the changed fields, and touches nothing that was derived from
+     * the old ones, such as an index in a transient field. An instance that may hold such state is replaced after the turn.
+     *
+     * @throws dev.casty.StateException if the fields can't be restored
+     */
+    private void restore(Throwable cause, boolean isRefusal) {
+        if (!actor.isDurable()) {
+            return; // it has no committed state to return to
+        }
+        boolean mayHoldDerivedState = actor.actorType().mayHoldDerivedState();
+        boolean hadChanged = persistence.restoreFields(actor::restoreBehaviors);
+        boolean isStale =
+                mayHoldDerivedState && (hadChanged || !isRefusal && effects().hasHeld());
+        if (intents != null) {
+            intents.discardWrites();
+            if (hadChanged || !isRefusal || undoesEveryAction()) {
+                boolean hadHandles = intents.undoActions(isRefusal && !isInTransaction() ? Target.OWN_TIMER : null);
+                isStale |= mayHoldDerivedState && hadHandles || intents.isIrreversible;
+                intents.stops = false;
+            }
+        }
+        var input = actor.input();
+        // The asker of an earlier message keeps waiting, unless its ReplyTo may have been in a field that isn't
+        // restored.
+        effects()
+                .discardAndContinue(
+                        cause,
+                        isRefusal,
+                        hadChanged,
+                        each -> input.isAnsweredBy(each) || each instanceof HeldReply && !mayHoldDerivedState);
+        input.rolledBack();
+        staleCause = isStale && staleCause == null ? cause : staleCause;
+    }
+
+    private void replaceIfStale() {
+        var cause = staleCause;
+        if (cause != null) {
+            staleCause = null;
+            abandonInstance();
+            actor.replaceInstance(cause);
+        }
+    }
+
+    /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
+    public void abandonInstance() {
+        fields = fields == Fields.CURRENT ? Fields.ROLLED_BACK : fields;
+    }
+
+    /** Discards the running turn, if there is one. Its changes to the fields are discarded with the instance. */
+    public void fail(Throwable cause) {
+        fields = isInTransaction() ? Fields.ABORTED : fields;
+        abandonInstance();
+        staleCause = null;
+        discard(cause);
+        effects().endFailed();
+        effects().setInTransaction(false);
+    }
+
+    /** Discards the effects of the running turn, which continues. Outside of a transaction, a requested stop stays. */
+    public void discard(Throwable cause) {
+        if (intents != null && undoesEveryAction()) {
+            intents.undoActions(null);
+            intents.stops &= !isInTransaction();
+        }
+        act();
+        intents = null;
+        persistence.state().rollBack();
+        effects().discard(cause);
+    }
+
+    // ---- transactions
+
+    public boolean isInTransaction() {
+        return effects().isInTransaction();
+    }
+
+    /** Begins the turn in which a transaction's messages {@linkplain #run(Input) run}. */
+    public void beginTransaction() {
+        persistence.keepBaselines(actor.instance());
+        effects().begin();
+        effects().setInTransaction(true);
+    }
+
+    /** Passes the turn's entries to a stage instead of the journal, and leaves the turn open until their outcome is known. */
+    public void prepare(Consumer<Commit> stage) {
+        persistence.stage(this::append, stage);
+    }
+
+    /** Undoes a transaction that has not been prepared. {@link #endTransaction} must follow. */
+    public void rollBackTransaction(Throwable cause) {
+        try {
+            restore(cause, false);
+        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
+            staleCause = cause;
+        }
+        if (staleCause == null) {
+            finish();
+        } else {
+            fail(cause);
+            staleCause = cause;
+        }
+    }
+
+    /** Ends a transaction that has been committed or rolled back. The task completes the receipts of its entries. */
+    public void endTransaction(Runnable acknowledge) {
+        effects().setInTransaction(false);
+        act();
+        acknowledge.run();
+        if (effects().isHolding()) {
+            finish();
+        }
+        replaceIfStale();
+    }
+
+    /** Undoes a transaction whose prepared entries have been dropped, by reading the state again. */
+    public void abortPrepared(Throwable cause) {
+        boolean needsRestart =
+                fields != Fields.CURRENT || actor.actorType().mayHoldDerivedState() || collected().isIrreversible;
+        fail(cause);
+        persistence.settle();
+        if (needsRestart) {
+            actor.replaceInstance(cause);
+        } else {
+            actor.reload(cause);
+        }
+    }
+}
