@@ -137,7 +137,7 @@ public final class Cell extends ScheduledCell
     /** Starts the actor once the previous actor with the same name has stopped. */
     public void startAfter(Cell predecessor) {
         LifecycleWaits.awaitPredecessor(this, predecessor);
-        predecessor.tellSystem(new SystemMessage.LaunchAfter(this));
+        predecessor.runInTurn(() -> Lifecycle.launchAfterStop(predecessor, this));
     }
 
     // ---- turns
@@ -206,15 +206,15 @@ public final class Cell extends ScheduledCell
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();
             case SystemMessage.Stop stop -> Lifecycle.stop(this);
-            case SystemMessage.ChildStopped(var child) -> Lifecycle.childStopped(this, child);
+
             case SystemMessage.Remind due -> CellEffects.remind(this);
             case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
-            case SystemMessage.LaunchAfter(var successor) -> Lifecycle.launchAfterStop(this, successor);
+
             case SystemMessage.Passivate idle -> Passivation.passivateIfIdle(this);
             case SystemMessage.Watch(var watcher) -> DeathWatch.addWatcher(this, watcher);
             case SystemMessage.Unwatch(var watcher) -> DeathWatch.removeWatcher(this, watcher);
             case SystemMessage.WatchedStopped(var watched) -> DeathWatch.watchedStopped(this, watched);
-            case SystemMessage.ChildFailed report -> Supervisor.childFailed(this, report);
+
             case SystemMessage.Verdict(var failure, var decision) ->
                 Supervisor.of(this).apply(failure, decision);
             case SystemMessage.RestartWithSibling order -> Supervisor.of(this).restartWithSibling(order);
@@ -474,18 +474,26 @@ public final class Cell extends ScheduledCell
     @Override
     public void requestStop() {
         tellSystem(SystemMessage.Stop.INSTANCE);
-        // Set last: a thread that sees the flag may send LaunchAfter, which must follow the Stop.
+        // Set last: a thread that sees the flag may add a successor, which must follow the Stop.
         STOP_REQUESTED.setRelease(this, true);
     }
 
     @Override
     public void beforeNodeLeaves(long graceNanos, AskFailure refusal) {
-        StashedAsks.mark(this, graceNanos, refusal);
+        // Seeing the cell idle makes its last turn visible, and saves a turn for most actors of a large shard.
+        if (plan().durable() && !(isIdle() && stashIfAny() == null)) {
+            runInTurn(() -> {
+                if (UnfinishedWork.has(this, Work.STASHED)) {
+                    cold().stashedAsks =
+                            new StashedAsks(ensureStash(), environment().clock().nanoTime() + graceNanos, refusal);
+                }
+            });
+        }
     }
 
     @Override
     public void stopSuperseded() {
-        runInTurn(() -> Losses.beforeStop(this, "has been superseded by another instance"));
+        runInTurn(() -> UnfinishedWork.beforeStop(this, "has been superseded by another instance"));
         requestStop();
     }
 
@@ -585,7 +593,7 @@ public final class Cell extends ScheduledCell
 
     @Override
     public void findUnfinishedWork(Consumer<Boolean> result) {
-        Children.findUnfinishedWork(this, result);
+        UnfinishedWork.findBeforeMove(this, result);
     }
 
     @Override

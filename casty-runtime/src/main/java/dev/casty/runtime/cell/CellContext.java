@@ -259,7 +259,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         if (cold.timers == null) {
             cold.timers = new Timers();
         }
-        Losses.started(cell, LossLog.Source.TIMER, message);
+        UnfinishedWork.started(cell, LossLog.Source.TIMER, message);
         var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
         if (cold.turn == null) {
             return timer;
@@ -293,7 +293,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             Lifecycle.cancelReceiveTimeout(cell.cold());
             cell.cold().receiveTimeout = ReceiveTimeout.start(cell, message, Timers.nanos(timeout));
         });
-        Losses.started(cell, LossLog.Source.TIMER, message);
+        UnfinishedWork.started(cell, LossLog.Source.TIMER, message);
     }
 
     @Override

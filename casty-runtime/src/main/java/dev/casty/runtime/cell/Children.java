@@ -3,7 +3,6 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.durable.Turn;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -280,65 +278,5 @@ final class Children {
     /** Whether a descendant, running or not, will have the top-level actor reactivated. */
     synchronized boolean havePendingWork() {
         return withPendingWork != null && !withPendingWork.isEmpty();
-    }
-
-    /** Implements {@link HostedActor#findUnfinishedWork}. The callback must be fast. */
-    static void findUnfinishedWork(Cell root, Consumer<Boolean> result) {
-        if (isAtRest(root)) {
-            result.accept(false);
-            return;
-        }
-        var search = new UnfinishedWorkSearch(result);
-        search.visit(root);
-        search.countDown();
-    }
-
-    /**
-     * Whether an actor plainly has no work, which saves a turn for most actors of a large shard. Seeing it idle makes
-     * its last turn visible, and a turn that starts meanwhile could just as well have followed the search.
-     */
-    private static boolean isAtRest(Cell cell) {
-        if (!cell.isIdle()) {
-            return false;
-        }
-        var cold = cell.coldIfAny();
-        return cold == null
-                || cold.children == null
-                        && cold.continuations == 0
-                        && cold.owedReplies == null
-                        && cold.stashedAsks == null
-                        && !cold.hasRunningStages();
-    }
-
-    /** Checks each actor of a subtree in its own turn, and therefore waits for running handlers. */
-    private static final class UnfinishedWorkSearch {
-        private final AtomicInteger pending = new AtomicInteger(1);
-        private final Consumer<Boolean> result;
-        private volatile boolean found;
-
-        UnfinishedWorkSearch(Consumer<Boolean> result) {
-            this.result = result;
-        }
-
-        void visit(Cell cell) {
-            pending.incrementAndGet();
-            cell.runInTurn(() -> {
-                list(cell).forEach(this::visit);
-                var cold = cell.coldIfAny();
-                // A top-level actor's messages are forwarded to its successor, but a child's would be lost.
-                if (cold != null && cell.isReplaceable() && (cold.hasOutstandingCalls() || cold.hasRunningStages())
-                        || StashedAsks.delaysMove(cell)
-                        || cell.parent() != null && (cell.hasMessages() || cell.hasUnstashed())) {
-                    found = true;
-                }
-                countDown();
-            });
-        }
-
-        void countDown() {
-            if (pending.decrementAndGet() == 0) {
-                result.accept(found);
-            }
-        }
     }
 }

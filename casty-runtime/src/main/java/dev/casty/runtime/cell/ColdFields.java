@@ -118,15 +118,4 @@ final class ColdFields {
                 isKeyedStop && persistence != null && persistence.recovery().hasFailedWrite();
         return retained;
     }
-
-    /** Whether the actor owes a reply or waits for a continuation, which only this instance could complete. */
-    boolean hasOutstandingCalls() {
-        var owed = owedReplies;
-        return continuations > 0 || owed != null && !owed.isEmpty();
-    }
-
-    /** Whether the stage that a {@code once} request or a call has returned is still running. */
-    boolean hasRunningStages() {
-        return effects != null && effects.hasRunningStages();
-    }
 }

@@ -51,11 +51,6 @@ final class DeathWatch {
         return cold == null ? null : cold.deathWatch;
     }
 
-    static boolean isInUse(Cell cell) {
-        var watch = ifAny(cell);
-        return watch != null && !watch.isEmpty();
-    }
-
     boolean isEmpty() {
         return watched.isEmpty() && watchers.isEmpty();
     }
@@ -74,7 +69,7 @@ final class DeathWatch {
         }
         change(cell, other, message);
         if (!isChild(cell, other)) {
-            Losses.started(cell, LossLog.Source.WATCH, message);
+            UnfinishedWork.started(cell, LossLog.Source.WATCH, message);
         }
     }
 

@@ -120,18 +120,11 @@ final class Dormancy {
 
     /** Stops a running, dormant cell, unless it has work that needs it in memory. */
     static boolean tryToStop(Cell cell) {
-        var persistence = cell.persistence();
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (cell.hasMessages()
-                || cell.isKeyed() && DeathWatch.isInUse(cell)
-                || !Children.list(cell).isEmpty()
-                || parts != null && (parts.isDeleted() || parts.hasUnannouncedReplies()) && !hasIdleCalls(cell)
-                || parts != null
-                        && parts.hasOutbox()
-                        && parts.outbox().hasUnfinishedWork()
-                        && !onlyAwaitsRetries(cell)) {
+        if (UnfinishedWork.delays(cell, Departure.IDLE)) {
             return false;
         }
+        var persistence = cell.persistence();
+        var parts = persistence == null ? null : persistence.state().partsIfAny();
         CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
         cell.beginRetirement();
         if (persistence != null && parts != null && parts.isExpiredTombstone()) {
@@ -146,16 +139,6 @@ final class Dormancy {
             Lifecycle.stop(cell);
         }
         return true;
-    }
-
-    private static boolean onlyAwaitsRetries(Cell cell) {
-        var effects = cell.cold().effects;
-        return effects != null && effects.parkedRetries() > 0 && effects.isIdle();
-    }
-
-    private static boolean hasIdleCalls(Cell cell) {
-        var effects = cell.cold().effects;
-        return effects == null || effects.hasIdleCalls();
     }
 
     // ---- any thread

@@ -39,7 +39,7 @@ public final class Drain {
         pending.incrementAndGet();
         actor.runInTurn(() -> {
             Children.list(actor).forEach(this::visit);
-            if (actor.hasMessages() || actor.hasUnstashed()) {
+            if (UnfinishedWork.delays(actor, Departure.SHUTDOWN)) {
                 hasFoundMessages = true;
                 actor.enqueue(new Barrier(() -> countDownAfterCommit(actor)));
             } else {

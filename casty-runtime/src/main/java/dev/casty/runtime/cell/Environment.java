@@ -18,6 +18,7 @@ import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -182,6 +183,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Needed only if processes take turns at the journal. */
     default Revalidation revalidation() {
         throw new IllegalStateException("this system has its journal to itself");
+    }
+
+    /** Runs a task once these actors and their descendants have handled the messages that they have now. */
+    default void drain(Collection<Cell> actors, Runnable done) {
+        done.run();
     }
 
     /** Runs a task that notifies a watcher, once that can't overtake this system's messages to it. */

@@ -239,8 +239,10 @@ final class Lifecycle {
 
     static void retire(Cell cell, ForwardingAddress forwarding) {
         if (!cell.isStopped()) {
-            Losses.beforeMove(cell, forwarding);
-            StashedAsks.refuse(cell);
+            UnfinishedWork.beforeMove(cell, forwarding);
+            if (cell.cold().stashedAsks instanceof StashedAsks stashed) {
+                stashed.refuse();
+            }
             cell.cold().hasMoved |= !cell.isStopping() && (cell.isKeyed() || !Dormancy.isDormant(cell));
             cell.cold().forwarding = forwarding;
             if (forwarding instanceof Dormancy.Replacement) {
@@ -251,7 +253,7 @@ final class Lifecycle {
     }
 
     /** Continues a stop or a restart once the last child has stopped. */
-    static void childStopped(Cell cell, Cell child) {
+    private static void childStopped(Cell cell, Cell child) {
         var children = Children.of(cell);
         children.remove(child);
         if (!children.isEmpty()) {
@@ -344,7 +346,7 @@ final class Lifecycle {
         if (parent == null) {
             cell.environment().stopped(cell);
         } else {
-            parent.tellSystem(new SystemMessage.ChildStopped(cell));
+            parent.runInTurn(() -> childStopped(parent, cell));
         }
         var cold = cell.coldIfAny();
         if (cold == null) {

@@ -103,7 +103,7 @@ final class Passivation {
     static void passivateIfIdle(Cell cell) {
         var cold = cell.cold();
         var passivation = cold.passivation;
-        if (passivation != null && isIdle(cell)) {
+        if (passivation != null && cell.is(CellState.RUNNING) && !UnfinishedWork.delays(cell, Departure.IDLE)) {
             if (cold.effects != null && cold.effects.closesChannelsFirst()) {
                 return;
             }
@@ -116,30 +116,9 @@ final class Passivation {
                 passivation.storeSpec(cold.persistence);
             }
             Lifecycle.stopInstance(cell);
-        } else if (cell.is(CellState.RUNNING) && cell.isKeyed() && cold.children != null && !cold.children.isEmpty()) {
+        } else if (cell.is(CellState.RUNNING) && cell.isKeyed() && UnfinishedWork.has(cell, Work.CHILD)) {
             cell.environment().eventBus().keptByChildren(cell.actorClass(), cell.path());
         }
-    }
-
-    /** Whether the actor is running, and has no work that only this instance could finish. */
-    static boolean isIdle(Cell cell) {
-        var cold = cell.cold();
-        return cell.is(CellState.RUNNING)
-                && !cold.hasOutstandingCalls()
-                && (cold.effects == null || cold.effects.isIdle())
-                && !isHeld(cell)
-                && !cell.hasMessages();
-    }
-
-    /** Whether the actor has something that keeps it in memory indefinitely, unlike a message or a pending reply. */
-    static boolean isHeld(Cell cell) {
-        var cold = cell.cold();
-        var children = cold.children;
-        return cold.receiveTimeout != null
-                || children != null && !children.isEmpty()
-                || cold.timers != null && !cold.timers.isEmpty()
-                || cold.stash != null && !cold.stash.isEmpty()
-                || cold.deathWatch != null && !cold.deathWatch.isEmpty();
     }
 
     /** The spec lets a stored ref reactivate the actor. An unreferenced actor without a state stores nothing. */

@@ -123,7 +123,7 @@ final class Residency extends Resident {
             cell.inHook(() -> Dormancy.tryToStop(cell));
         } else if (stage == Stage.CHOSEN) {
             tryToLeave();
-        } else if (Passivation.isIdle(cell) && mayLeave()) {
+        } else if (isIdle() && mayLeave()) {
             stage = Stage.RESIDENT;
             budget().unpin(this);
         }
@@ -132,11 +132,7 @@ final class Residency extends Resident {
     /** An outage of a receiver would otherwise keep all of its senders in memory. */
     private void parkRetries() {
         var effects = cell.cold().effects;
-        if (effects != null
-                && cell.is(CellState.RUNNING)
-                && !cell.hasMessages()
-                && !Passivation.isHeld(cell)
-                && !isSpared()) {
+        if (effects != null && cell.is(CellState.RUNNING) && !cell.hasMessages() && !isPinned() && !isSpared()) {
             long share = budget().limitBytes() / HISTORIES_PER_BUDGET;
             effects.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
         }
@@ -145,6 +141,14 @@ final class Residency extends Resident {
     private boolean hasParkedRetries() {
         var effects = cell.cold().effects;
         return effects != null && effects.parkedRetries() > 0;
+    }
+
+    private boolean isIdle() {
+        return cell.is(CellState.RUNNING) && !UnfinishedWork.delays(cell, Departure.EVICTION);
+    }
+
+    private boolean isPinned() {
+        return UnfinishedWork.has(cell, Departure.EVICTION, Work.Treatment.PIN);
     }
 
     private void reportSize() {
@@ -163,10 +167,10 @@ final class Residency extends Resident {
         } else if (isSpared() && !wouldLoseState()) {
             stage = Stage.RESIDENT;
             budget().spare(this, reliesOnIdleTime());
-        } else if (!mayLeave() || Passivation.isHeld(cell)) {
+        } else if (!mayLeave() || isPinned()) {
             stage = Stage.PINNED;
             budget().pin(this);
-        } else if (Passivation.isIdle(cell) && budget().unpin(this)) {
+        } else if (isIdle() && budget().unpin(this)) {
             stage = Stage.RESIDENT;
         } else {
             cell.inHook(() -> Passivation.passivateIfIdle(cell));
@@ -175,8 +179,7 @@ final class Residency extends Resident {
 
     /** A stored {@code ReplyTo} is rarely in a callback too, and losing that reply is reported as a dead letter. */
     private boolean isSpared() {
-        var effects = cell.cold().effects;
-        return !isLastResort && (reliesOnIdleTime() || effects != null && effects.mayOweReplyFromMemory());
+        return !isLastResort && (reliesOnIdleTime() || UnfinishedWork.has(cell, Work.REPLY_TO));
     }
 
     /**
@@ -191,10 +194,7 @@ final class Residency extends Resident {
 
     /** A dormant cell stops by itself. An actor that is still due would be woken again at once, and so on forever. */
     private boolean mayLeave() {
-        var passivation = cell.cold().passivation;
-        var effects = cell.cold().effects;
-        return passivation != null
-                && (effects == null || !effects.owesReplyFromMemory())
+        return cell.cold().passivation != null
                 && !wouldLoseState()
                 && !(wasDue && persistence != null && isDue(cell, persistence))
                 && cell.instanceIfAny() != null;

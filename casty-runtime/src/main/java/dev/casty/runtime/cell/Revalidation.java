@@ -8,7 +8,6 @@ import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.saga.GetResult;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -130,14 +129,9 @@ public final class Revalidation {
 
     /** Ends an actor's turn at the journal, and notes whether anything waits for it. */
     void afterTurn(Cell cell) {
-        var cold = cell.cold();
-        var persistence = Objects.requireNonNull(cold.persistence, "persistence");
-        persistence.recovery().endTurn(cell.isRunning() ? pinOf(cold) : Tenure.Pin.NONE);
-        boolean isAwaited = cell.isRunning()
-                && (cold.hasOutstandingCalls()
-                        || cold.stash != null && !cold.stash.isEmpty()
-                        || cold.effects != null && !cold.effects.isIdle());
-        if (!isAwaited) {
+        var persistence = cell.turn().persistence();
+        persistence.recovery().endTurn(cell.isRunning() ? pinOf(cell) : Tenure.Pin.NONE);
+        if (!cell.isRunning() || !isAwaited(cell)) {
             awaited.remove(cell);
             return;
         }
@@ -147,11 +141,18 @@ public final class Revalidation {
         }
     }
 
-    private static Tenure.Pin pinOf(ColdFields cold) {
-        if (cold.finishingContinuations > 0) {
+    private static boolean isAwaited(Cell cell) {
+        return UnfinishedWork.has(cell, Work.CALLBACK)
+                || UnfinishedWork.has(cell, Work.OWED_REPLY)
+                || UnfinishedWork.has(cell, Work.STASHED)
+                || UnfinishedWork.has(cell, Work.EFFECT);
+    }
+
+    private static Tenure.Pin pinOf(Cell cell) {
+        if (cell.cold().finishingContinuations > 0) {
             return Tenure.Pin.FINISHING_CALLBACK;
         }
-        return cold.continuations > 0 || cold.hasRunningStages() ? Tenure.Pin.AWAITING_CALLBACK : Tenure.Pin.NONE;
+        return UnfinishedWork.delays(cell, Departure.HANDOVER) ? Tenure.Pin.AWAITING_CALLBACK : Tenure.Pin.NONE;
     }
 
     /** Called when a tenure has ended. */

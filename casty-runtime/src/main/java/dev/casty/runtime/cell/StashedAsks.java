@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.AskFailure;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -13,28 +14,16 @@ import java.util.Set;
  */
 final class StashedAsks {
     private final Set<Object> asks = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Stash stash;
     private final long deadline;
     private final AskFailure refusal;
 
-    private StashedAsks(long deadline, AskFailure refusal) {
+    /** Records the asks that are stashed now. */
+    StashedAsks(Stash stash, long deadline, AskFailure refusal) {
+        this.stash = stash;
         this.deadline = deadline;
         this.refusal = refusal;
-    }
-
-    /** Records the stashed asks. Thread-safe. */
-    static void mark(Cell cell, long graceNanos, AskFailure refusal) {
-        // Seeing the cell idle makes its last turn visible, and saves a turn for most actors of a large shard.
-        if (!cell.plan().durable() || cell.isIdle() && cell.stashIfAny() == null) {
-            return;
-        }
-        cell.runInTurn(() -> {
-            var stash = cell.stashIfAny();
-            if (stash != null) {
-                var marked = new StashedAsks(cell.environment().clock().nanoTime() + graceNanos, refusal);
-                stash.elements().filter(StashedAsks::isAwaited).forEach(marked.asks::add);
-                cell.cold().stashedAsks = marked.asks.isEmpty() ? null : marked;
-            }
-        });
+        stash.elements().filter(StashedAsks::isAwaited).forEach(asks::add);
     }
 
     /** The senders of deliveries and {@code once} requests retry by themselves. */
@@ -47,23 +36,15 @@ final class StashedAsks {
     }
 
     /** Whether the move should wait for a recorded ask. */
-    static boolean delaysMove(Cell cell) {
-        var marked = cell.hasCold() ? cell.cold().stashedAsks : null;
-        return marked != null
-                && marked.deadline - cell.environment().clock().nanoTime() > 0
-                && cell.ensureStash().elements().anyMatch(marked::isWaiting);
+    boolean areAwaited(long nowNanos) {
+        return deadline - nowNanos > 0 && stash.elements().anyMatch(this::isWaiting);
     }
 
     /** Fails the recorded asks that are still stashed, so that they don't move with the actor. */
-    static void refuse(Cell cell) {
-        var marked = cell.cold().stashedAsks;
-        if (marked != null) {
-            cell.cold().stashedAsks = null;
-            var stash = cell.ensureStash();
-            var refused = stash.elements().filter(marked::isWaiting).toList();
-            stash.removeIf(marked::isWaiting);
-            refused.forEach(each -> ((Ask) each).fail(marked.refusal));
-        }
+    void refuse() {
+        var refused = stash.elements().filter(this::isWaiting).toList();
+        stash.removeIf(this::isWaiting);
+        refused.forEach(each -> ((Ask) each).fail(refusal));
     }
 
     private boolean isWaiting(Object element) {

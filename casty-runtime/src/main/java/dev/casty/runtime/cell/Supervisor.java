@@ -183,7 +183,7 @@ final class Supervisor {
                 && !cell.isPlaceholder()
                 && (decidesForChildren(parent) || own instanceof SupervisionDecision.Escalate)) {
             var ifRestarted = stopIfUnreadable(history.restart(policy(failure), now(), environment.random()));
-            parent.tellSystem(new SystemMessage.ChildFailed(cell, failure, own, ifRestarted));
+            parent.runInTurn(() -> childFailed(parent, cell, failure, own, ifRestarted));
         } else {
             apply(failure, own);
         }
@@ -236,16 +236,21 @@ final class Supervisor {
 
     private void giveUp(ActorFailure failure, String reason) {
         cell.publish(new SystemEvent.ActorGaveUp(cell.path(), failure.cause(), reason));
-        Losses.beforeStop(cell, "is being stopped after a failure");
+        UnfinishedWork.beforeStop(cell, "is being stopped after a failure");
         Lifecycle.stop(cell);
     }
 
     // ---- a parent's decision for its child
 
-    /** Decides on the parent's thread, and sends the verdict to the affected children. */
-    static void childFailed(Cell parent, SystemMessage.ChildFailed report) {
-        var child = report.child();
-        var cause = report.failure().cause();
+    /**
+     * Decides on the parent's thread, and sends the verdict to the affected children.
+     *
+     * @param own the decision of the child's own policy
+     * @param ifRestarted the decision that applies if the parent chooses a restart
+     */
+    private static void childFailed(
+            Cell parent, Cell child, ActorFailure failure, SupervisionDecision own, SupervisionDecision ifRestarted) {
+        var cause = failure.cause();
         // If the parent isn't running, its own stop or failure stops the children.
         if (!parent.isRunning() || !Children.of(parent).contains(child)) {
             return;
@@ -258,12 +263,12 @@ final class Supervisor {
             return;
         }
         var decision = switch (directive) {
-            case null -> report.own();
-            case RESTART -> report.ifRestarted();
+            case null -> own;
+            case RESTART -> ifRestarted;
             case STOP -> new SupervisionDecision.Stop("its parent decided to stop it");
             case ESCALATE -> new SupervisionDecision.Escalate();
         };
-        var verdict = new SystemMessage.Verdict(report.failure(), decision);
+        var verdict = new SystemMessage.Verdict(failure, decision);
         switch (decision) {
             case SupervisionDecision.Restart(long delayNanos) -> {
                 var strategy = parent.plan().supervision().children();
@@ -350,6 +355,7 @@ final class Supervisor {
     /** Restarts the actor after a rollback that has left its instance stale, whatever its policy is. */
     void replaceStaleInstance(Throwable cause) {
         if (cell.isRunning()) {
+            UnfinishedWork.beforeReplacement(cell);
             beginRestart(new Restart(new ActorFailure(cause, cell.current()), 0, 0, false));
         }
     }
@@ -378,11 +384,11 @@ final class Supervisor {
             }
         };
         cell.environment().scheduler().schedule(MAX_CHILD_DRAIN_NANOS, begin);
-        Drain.of(Children.list(cell), begin);
+        cell.environment().drain(Children.list(cell), begin);
     }
 
     private void beginRestart(Restart next) {
-        Losses.beforeRestart(cell);
+        UnfinishedWork.beforeRestart(cell);
         cell.enter(CellState.RESTARTING);
         restart = next;
         // The next instance must not be notified about the children of this one.

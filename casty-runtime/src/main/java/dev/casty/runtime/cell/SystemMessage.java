@@ -17,24 +17,10 @@ sealed interface SystemMessage {
     /** Stops the actor and forwards its unhandled messages. */
     record Retire(ForwardingAddress forwarding) implements SystemMessage {}
 
-    /** Launches the cell that has taken over the actor's name, once the actor has stopped. */
-    record LaunchAfter(Cell successor) implements SystemMessage {}
-
     /** The idle timeout for passivation has expired. */
     record Passivate() implements SystemMessage {
         static final Passivate INSTANCE = new Passivate();
     }
-
-    record ChildStopped(Cell child) implements SystemMessage {}
-
-    /**
-     * A child has failed and waits for its parent's {@link Verdict}.
-     *
-     * @param own the decision of the child's own policy
-     * @param ifRestarted the decision that applies if the parent chooses a restart
-     */
-    record ChildFailed(Cell child, ActorFailure failure, SupervisionDecision own, SupervisionDecision ifRestarted)
-            implements SystemMessage {}
 
     record Verdict(ActorFailure failure, SupervisionDecision decision) implements SystemMessage {}
 

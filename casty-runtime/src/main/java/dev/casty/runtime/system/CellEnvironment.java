@@ -17,6 +17,7 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.PathTarget;
@@ -51,6 +52,7 @@ import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.Target;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -192,6 +194,11 @@ final class CellEnvironment implements Environment {
     @Override
     public Limits limits() {
         return limits;
+    }
+
+    @Override
+    public void drain(Collection<Cell> actors, Runnable done) {
+        Drain.of(actors, done);
     }
 
     @Override

@@ -22,6 +22,7 @@ public final class LossLog {
     private final SystemEventLog log;
     private final Clock clock;
     private final ConcurrentMap<Kind, Usage> usages = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Class<?>, RateLimit> replacements = new ConcurrentHashMap<>();
 
     /** The source of a message that ends with the actor's activation. */
     public enum Source {
@@ -103,6 +104,21 @@ public final class LossLog {
                                     : source.advice)
                             + ". This is logged once a minute for each actor class and message"
                             + (suppressed == 0 ? "" : "; " + suppressed + " more were lost since the last line"));
+        }
+    }
+
+    /** Warns, at most once a minute for each class, that a rollback ends an actor's children and callbacks. */
+    public void replaced(Class<?> actor, String path) {
+        var warnings = replacements.computeIfAbsent(actor, any -> new RateLimit(1, Duration.ofMinutes(1)));
+        if (warnings.take(clock.nanoTime()) >= 0) {
+            log.warn(
+                    LossLog.class,
+                    SystemEventLog.oneLine(path)
+                            + " needs a new instance after a rollback. Its children stop, and its pending"
+                            + " callbacks can no longer change its fields. To keep them, persist every field of "
+                            + actor.getName()
+                            + " or pass it to the constructor, or refuse before changing anything. This is logged once"
+                            + " a minute for each actor class");
         }
     }
 

@@ -85,8 +85,19 @@ public final class ActorEffects {
         return sender == null ? 0 : sender.pending();
     }
 
-    /** Whether nothing is in progress but bookkeeping that can be hurried, so that the actor may be passivated. */
-    public boolean isIdle() {
+    /** Whether anything is in progress that needs the actor in memory. Bookkeeping that can be hurried doesn't. */
+    public boolean needsActor() {
+        if (activation.host.status() != EffectHost.Status.DORMANT) {
+            return !isIdle();
+        }
+        // Without an instance, the actor only finishes what it sends, and the calls that no instance will resume.
+        var parts = activation.parts;
+        return parts.hasUnannouncedReplies()
+                || parts.isDeleted() && sender != null && !sender.hasIdleCalls()
+                || parts.hasOutbox() && parts.outbox().hasUnfinishedWork() && !(parkedRetries() > 0 && isIdle());
+    }
+
+    private boolean isIdle() {
         return (sender == null || sender.isIdle())
                 && (reminders == null || reminders.isIdle())
                 && (requests == null || requests.isIdle())
@@ -108,7 +119,7 @@ public final class ActorEffects {
     }
 
     /**
-     * Makes an actor {@linkplain #isIdle idle} whose failing deliveries and reminders only wait for their next attempt,
+     * Makes an actor idle whose failing deliveries and reminders only wait for their next attempt,
      * by setting a wake time for it.
      *
      * @param maxHistoryBytes the heap that the failure histories of all evicted actors may take
@@ -153,11 +164,6 @@ public final class ActorEffects {
     /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
     public boolean owesReplyFromMemory() {
         return requests != null && requests.owesReplyFromMemory();
-    }
-
-    /** Whether no call needs this activation, as its caller or as its receiver. */
-    public boolean hasIdleCalls() {
-        return (sender == null || sender.hasIdleCalls()) && !activation.parts.hasUnannouncedReplies();
     }
 
     /**

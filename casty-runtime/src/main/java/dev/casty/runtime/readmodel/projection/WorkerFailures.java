@@ -10,6 +10,7 @@ import dev.casty.runtime.time.RateLimit;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.Projector;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class WorkerFailures {
         this.worker = worker;
         this.effects = effects;
         this.scheduler = scheduler;
-        tracker = new FailureTracker("the event log", projection.projectionClass(), effects);
+        tracker = new FailureTracker("the event log", projection.projectionClass(), effects, List.of());
         log = LoggerFactory.getLogger(projection.projectionClass());
     }
 

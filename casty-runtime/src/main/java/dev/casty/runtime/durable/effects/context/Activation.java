@@ -75,14 +75,14 @@ public final class Activation {
         this.parts = parts;
         path = host.self().path();
         generation = host.persistence().ownership().generation();
-        failures = new FailureTracker(path, type().actorClass(), system);
+
         bookkeeping = new Bookkeeping(this);
         inbox = new Inbox(this);
         var retries = parts.retries();
         if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId()) {
             resumedReminders = parts.reminders().all().map(Reminder::name).collect(Collectors.toSet());
         }
-        failures.restore(retries);
+        failures = new FailureTracker(path, type().actorClass(), system, retries);
         if (parts.hasOutbox()) {
             parts.outbox().storeRetries(List.of()); // with the next entry, after which they would be outdated
         }

@@ -9,13 +9,14 @@ import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +34,20 @@ final class FailureRegistry {
     private final Scheduler scheduler;
     private final Executor callbacks;
     private final EventBus events;
-    private final HandoverCache<Map<String, Failing>> histories;
     private final Set<FailureTracker> actors = new LinkedHashSet<>();
-    private final EvictedFailures evicted = new EvictedFailures();
+
+    /** The trackers of the activations that have ended, by path. */
+    private final Map<String, Retained> retained = new ConcurrentSkipListMap<>();
+
+    private final AtomicLong evictedBytes = new AtomicLong();
     /** Changed only by {@link #report}, while {@link #check} is set. */
     private final StuckEffectLog log;
 
     private @Nullable Cancellable check;
     private boolean isClosed;
+
+    /** Only an evicted actor has a size. Its effects still count as stuck, because it will return for their retries. */
+    private record Retained(FailureTracker failures, long bytes, long expiryNanos) {}
 
     FailureRegistry(Clock clock, Scheduler scheduler, Executor callbacks, EventBus events) {
         this.clock = clock;
@@ -48,7 +55,6 @@ final class FailureRegistry {
         this.callbacks = callbacks;
         this.events = events;
         log = new StuckEffectLog(events);
-        histories = new HandoverCache<>(clock);
     }
 
     synchronized void add(FailureTracker failures) {
@@ -60,23 +66,27 @@ final class FailureRegistry {
         actors.remove(failures);
     }
 
-    void saveHistory(String path, Map<String, Failing> history) {
-        histories.put(path, history);
-    }
-
-    EvictedFailures evicted() {
-        return evicted;
-    }
-
-    /** See {@link EvictedFailures}. */
-    void keepEvicted(FailureTracker failures, long bytes, long dueNanos) {
-        evicted.add(failures, bytes, dueNanos);
+    /** Keeps the failures of an activation that has ended for its successor, until a time. */
+    void retain(FailureTracker failures, long bytes, long expiryNanos) {
+        take(failures.path());
+        retained.put(failures.path(), new Retained(failures, bytes, expiryNanos));
+        evictedBytes.addAndGet(bytes);
         scheduleCheck();
     }
 
-    Map<String, Failing> takeHistory(String path) {
-        var history = histories.take(path);
-        return history == null ? new HashMap<>() : history;
+    @Nullable
+    FailureTracker take(String path) {
+        var found = retained.remove(path);
+        if (found == null) {
+            return null;
+        }
+        evictedBytes.addAndGet(-found.bytes());
+        return found.failures();
+    }
+
+    /** Returns the size of the failures of all evicted actors. */
+    long evictedBytes() {
+        return evictedBytes.get();
     }
 
     /** Returns the stuck effects, oldest first. */
@@ -92,19 +102,23 @@ final class FailureRegistry {
 
     private synchronized List<FailureTracker> snapshot() {
         var all = new ArrayList<>(actors);
-        all.addAll(evicted.all());
+        retained.values().stream().filter(each -> each.bytes() > 0).forEach(each -> all.add(each.failures()));
         return all;
     }
 
     private synchronized void scheduleCheck() {
-        if (check == null && (!actors.isEmpty() || !evicted.isEmpty() || log.isOpen()) && !isClosed) {
+        if (check == null && (!actors.isEmpty() || !retained.isEmpty() || log.isOpen()) && !isClosed) {
             check = scheduler.schedule(CHECK_NANOS, () -> callbacks.execute(this::report));
         }
     }
 
     private void report() {
         long now = clock.nanoTime();
-        evicted.removeExpired(now);
+        retained.forEach((path, each) -> {
+            if (now - each.expiryNanos() > 0 && retained.remove(path, each)) {
+                evictedBytes.addAndGet(-each.bytes());
+            }
+        });
         for (var actor : snapshot()) {
             for (var each : actor.all()) {
                 var effect = describe(actor, each, now);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +27,21 @@ public final class FailureTracker {
     /** The heap that a tracker takes for each effect, in addition to the cause. */
     private static final int EFFECT_BYTES = 900;
 
+    /** Several times the delay after which a stopped actor with pending work is reactivated. */
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** How late the wake-up of an evicted actor may be. After that, it has presumably moved to another node. */
+    private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final String path;
     private final Class<?> actorClass;
     private final SystemEffects system;
     private final Map<String, Failing> failing = new LinkedHashMap<>();
     /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
-    private final Map<String, Failing> inherited;
+    private final Map<String, Failing> inherited = new HashMap<>();
 
-    private boolean wasEvicted;
+    private final boolean wasEvicted;
+    private volatile boolean isEvicted;
 
     private volatile boolean isEmpty;
     private boolean isClosed;
@@ -54,12 +62,31 @@ public final class FailureTracker {
     /** An effect with its history. {@code reports} counts how often listeners were told that it is stuck. */
     public record Failing(Subject subject, AttemptHistory attempts, String lastCause, int reports) {}
 
-    public FailureTracker(String path, Class<?> actorClass, SystemEffects system) {
+    /**
+     * Inherits the previous activation's failures. For the retries that an evicted one has stored, this process's copy has monotonic
+     * times, but is outdated if another node has run the actor since.
+     */
+    public FailureTracker(String path, Class<?> actorClass, SystemEffects system, List<StoredRetry> retries) {
         this.path = path;
         this.actorClass = actorClass;
         this.system = system;
-        inherited = system.registry().takeHistory(path);
+        var previous = system.registry().take(path);
+        var known = previous == null ? Map.<String, Failing>of() : previous.history();
+        wasEvicted = previous != null && previous.isEvicted;
+        if (!wasEvicted) {
+            inherited.putAll(known);
+        }
+        for (var each : retries) {
+            var copy = wasEvicted && each.process() == system.processId() ? known.get(each.key()) : null;
+            inherited.put(each.key(), copy == null ? fromStored(each) : copy);
+        }
         isEmpty = inherited.isEmpty();
+    }
+
+    private synchronized Map<String, Failing> history() {
+        var history = new HashMap<>(inherited);
+        history.putAll(failing);
+        return history;
     }
 
     String path() {
@@ -217,24 +244,8 @@ public final class FailureTracker {
         if (!isEmpty) {
             system.registry().remove(this);
             if (!isMoving) {
-                var history = new HashMap<>(inherited);
-                history.putAll(failing);
-                system.registry().saveHistory(path, history);
+                system.registry().retain(this, 0, now() + RETENTION_NANOS);
             }
-        }
-    }
-
-    /**
-     * Inherits the retries that the state has. This process's copy has monotonic times, but is outdated if another node
-     * has run the actor since.
-     */
-    synchronized void restore(List<StoredRetry> retries) {
-        var evicted = system.registry().evicted().take(path);
-        wasEvicted = evicted != null;
-        for (var each : retries) {
-            var copy = evicted != null && each.process() == system.processId() ? evicted.of(each.key()) : null;
-            inherited.put(each.key(), copy == null ? fromStored(each) : copy);
-            isEmpty = false;
         }
     }
 
@@ -257,19 +268,21 @@ public final class FailureTracker {
 
     /**
      * Ends an activation that is evicted until its next retry, and returns what it has to store. Its effects stay among
-     * the stuck ones unless those of all evicted actors take {@code maxBytes}.
+     * the stuck ones unless those of all evicted actors take {@code maxBytes}. From then on, only an actor that has had a place
+     * gets one: replacing the oldest entries would lose every history, because the actors return in turn.
      */
     public synchronized List<StoredRetry> closeUntilRetry(long maxBytes) {
         isClosed = true;
         system.registry().remove(this);
-        if (!failing.isEmpty() && (wasEvicted || system.registry().evicted().bytes() < maxBytes)) {
+        if (!failing.isEmpty() && (wasEvicted || system.registry().evictedBytes() < maxBytes)) {
             long bytes = 0;
             long waitNanos = 0;
             for (var each : failing.values()) {
                 bytes += EFFECT_BYTES + each.lastCause().length();
                 waitNanos = Math.max(waitNanos, each.attempts().waitNanos(now()));
             }
-            system.registry().keepEvicted(this, bytes, now() + waitNanos);
+            isEvicted = true;
+            system.registry().retain(this, bytes, now() + waitNanos + GRACE_NANOS);
         }
         return failing.values().stream().map(this::toStored).toList();
     }

@@ -197,8 +197,7 @@ public final class SystemEffects {
     public void repaired(String path) {
         wakeControl.activated(path);
         changedActors.noLongerStranded(path);
-        registry.takeHistory(path);
-        registry.evicted().take(path);
+        registry.take(path);
     }
 
     /**
