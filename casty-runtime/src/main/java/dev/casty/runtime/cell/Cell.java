@@ -45,6 +45,7 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.TurnHost;
 import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.fields.InitialValues;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
@@ -696,6 +697,16 @@ public final class Cell extends ScheduledCell
         boolean mayDiverge =
                 isClustered() && persistence != null && !persistence.ownership().isCoordinated();
         return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
+    }
+
+    @Override
+    public boolean hasVaryingValues(InitialValues<Object> values) {
+        return values.vary(instance(), environment().effects().initializers(), () -> Lifecycle.create(this));
+    }
+
+    @Override
+    public long retentionMillis() {
+        return type().requestRetention().toMillis();
     }
 
     @Override

@@ -110,7 +110,7 @@ final class Lifecycle {
         }
     }
 
-    private static Object create(Cell cell) throws Throwable {
+    static Object create(Cell cell) throws Throwable {
         return cell.factory().create(cell.environment().provisions());
     }
 
@@ -169,8 +169,17 @@ final class Lifecycle {
         }
     }
 
-    /** Runs a hook whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
-    static void runHook(Cell cell, String hook, Turn.Hook body) {
+    /** Runs an instance's last hook, whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
+    static void runLastHook(Cell cell, String hook, Turn.Hook body) {
+        if (cell.hasDurableState()) {
+            cell.turn().persistence().staleInstanceGuard().ignoring(() -> runAndReport(cell, hook, body));
+            UnfinishedWork.guardReplies(cell);
+        } else {
+            runAndReport(cell, hook, body);
+        }
+    }
+
+    private static void runAndReport(Cell cell, String hook, Turn.Hook body) {
         try {
             run(cell, body);
         } catch (Throwable e) {
@@ -301,7 +310,7 @@ final class Lifecycle {
                             null,
                             List.of()); // outcomes that were written with the hook's change would begin an incarnation
         }
-        runHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
+        runLastHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
         if (persistence != null) {
             cell.turn().afterStopHook(cell.is(CellState.PASSIVATING) && cell.cold().forwarding == null);
         }
@@ -313,7 +322,7 @@ final class Lifecycle {
         if (persistence == null) {
             return;
         }
-        cell.writeRejected(persistence.settle());
+        cell.writeRejected(cell.turn().settle(cell.instanceIfAny()));
         if (persistence.isAwaitedByStop() && persistence.isSettled()) {
             persistence.setAwaitedByStop(false);
             terminateUnlessPassivating(cell);

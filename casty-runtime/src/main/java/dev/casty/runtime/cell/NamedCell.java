@@ -5,6 +5,7 @@ import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.codec.Surroundings;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
@@ -13,6 +14,7 @@ import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.cell.spawn.WritableFactory;
+import dev.casty.runtime.durable.AbandonedInstance;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.spi.ActorFactory;
@@ -316,6 +318,19 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         } else if (holder != null) {
             holder.hold(new RelayedEffect(this, effect));
         } else {
+            afterCallback(effect);
+        }
+    }
+
+    /** A reply from outside of the actor's turns may reveal a change that its callback has made. */
+    private void afterCallback(DeferredEffect effect) {
+        var persistence = persistence();
+        if (effect instanceof HeldReply reply && reply.ask().hasLostChange()) {
+            effect.refuse(
+                    "its reply may depend on a lost change", new IllegalStateException(AbandonedInstance.LOST_CHANGE));
+        } else if (persistence != null && plan.durable() && !hasPassivated()) {
+            persistence.effects().afterCallback(effect);
+        } else {
             afterOwnCommit(effect);
         }
     }
@@ -357,7 +372,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     private record RelayedEffect(NamedCell cell, DeferredEffect effect) implements DeferredEffect {
         @Override
         public void release() {
-            cell.afterOwnCommit(effect);
+            cell.afterCallback(effect);
         }
 
         @Override

@@ -87,7 +87,7 @@ public final class Revalidation {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "@OnStop", e));
             cell.turn().abandonInstance();
         }
-        Lifecycle.runHook(
+        Lifecycle.runLastHook(
                 cell,
                 "@PreRestart",
                 () -> cell.type().preRestart(instance, new OutdatedInstanceException(), null, cell.context()));

@@ -107,6 +107,7 @@ final class Supervisor {
         boolean isStarting = cell.is(CellState.STARTING);
         lastFailure = failure;
         Lifecycle.rollBack(cell, cause);
+        UnfinishedWork.guardReplies(cell);
         cell.enter(CellState.FAILED);
         if (cause instanceof StateLostException) {
             stateLost(failure);
@@ -356,6 +357,7 @@ final class Supervisor {
     void replaceStaleInstance(Throwable cause) {
         if (cell.isRunning()) {
             UnfinishedWork.beforeReplacement(cell);
+            UnfinishedWork.guardReplies(cell);
             beginRestart(new Restart(new ActorFailure(cause, cell.current()), 0, 0, false));
         }
     }
@@ -365,6 +367,7 @@ final class Supervisor {
      * children first handle the messages that they have.
      */
     void replaceOutdatedInstance() {
+        UnfinishedWork.guardReplies(cell);
         var cause = new OutdatedInstanceException();
         var next = new Restart(new ActorFailure(cause, null), 0, 0, false);
         if (Children.list(cell).isEmpty()) {
@@ -405,7 +408,7 @@ final class Supervisor {
         var instance = cell.instanceIfAny();
         try {
             if (instance != null) {
-                Lifecycle.runHook(
+                Lifecycle.runLastHook(
                         cell,
                         "@PreRestart",
                         () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));

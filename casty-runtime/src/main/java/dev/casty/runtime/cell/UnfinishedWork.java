@@ -147,6 +147,19 @@ final class UnfinishedWork {
         }
     }
 
+    /** Called when the instance's fields are no longer written. A reply that it owes fails if a callback changes them. */
+    static void guardReplies(Cell cell) {
+        if (cell.hasDurableState()
+                && cell.instanceIfAny() != null
+                && (has(cell, Work.OWED_REPLY) || has(cell, Work.REPLY_TO))) {
+            var abandoned = cell.turn().persistence().staleInstanceGuard().abandon();
+            if (cell.cold().owedReplies instanceof OwedReplies owed) {
+                owed.guard(abandoned);
+            }
+            CellEffects.ifPresent(cell, effects -> effects.guardReplies(abandoned));
+        }
+    }
+
     /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */
     static void beforeMove(Cell cell, ForwardingAddress forwarding) {
         // A failed actor might fail in the same way as soon as it is activated, again and again.

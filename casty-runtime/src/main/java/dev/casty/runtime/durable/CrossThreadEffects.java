@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * stage. An effect belongs to the step in which it is submitted, so one that arrives while a handler runs shares that
  * handler's outcome.
  *
+ * <p>A callback may have changed the actor's fields before it replies. Its reply therefore waits for a turn that begins after it,
+ * and that detects the change.
+ *
  * <p>Confined to the actor's thread, except for {@link #whenDurable}.
  */
 final class CrossThreadEffects {
@@ -46,8 +49,10 @@ final class CrossThreadEffects {
     private static final class Submission {
         final long step;
         final DeferredEffect effect;
+        final boolean followsCallback;
 
-        Submission(long step, DeferredEffect effect) {
+        Submission(long step, DeferredEffect effect, boolean followsCallback) {
+            this.followsCallback = followsCallback;
             this.step = step;
             this.effect = effect;
         }
@@ -123,17 +128,18 @@ final class CrossThreadEffects {
     // ---- effects from other threads
 
     /** See {@link DeferredEffects#whenDurable}. */
-    void whenDurable(DeferredEffect effect) {
+    void whenDurable(DeferredEffect effect, boolean followsCallback) {
         long now = step;
         // The order of the reads matters. The step is read again because entry numbers are reused after a rejection.
-        if (!isHandling(now)
+        if ((!followsCallback || ended)
+                && !isHandling(now)
                 && appender.lastChange() <= appender.lastDurable()
                 && now == step
                 && ownershipLoss() == null) {
             effect.release();
             return;
         }
-        var submission = new Submission(now, effect);
+        var submission = new Submission(now, effect, followsCallback);
         var known = submitted;
         var queue = known != null ? known : createQueue();
         queue.add(submission);
@@ -167,11 +173,28 @@ final class CrossThreadEffects {
         return last == null || submission.step >= last.step();
     }
 
-    /** Moves the submitted effects to the actor's queue, and rejects those that are no longer valid. */
-    void drainTo(EffectQueue queue) {
+    /** Whether a submitted effect waits for a turn that detects its callback's changes. */
+    boolean awaitsDetection() {
         var source = submitted;
-        if (source != null) {
-            for (var each = source.poll(); each != null; each = source.poll()) {
+        return source != null && !source.isEmpty() && source.stream().anyMatch(this::awaitsDetection);
+    }
+
+    private boolean awaitsDetection(Submission each) {
+        return each.followsCallback && step - each.step < 2 && !ended;
+    }
+
+    /**
+     * Moves the submitted effects to the actor's queue, and rejects those that are no longer valid.
+     *
+     * @param canDetect whether the actor can still run a turn for the effects that need one, which then stay
+     */
+    void drainTo(EffectQueue queue, boolean canDetect) {
+        var source = submitted;
+        for (var each = source == null ? null : source.peek(); source != null && each != null; each = source.peek()) {
+            if (canDetect && awaitsDetection(each)) {
+                notifyActor.run();
+                return;
+            } else if (source.remove(each)) {
                 admit(each, queue);
             }
         }
@@ -184,7 +207,8 @@ final class CrossThreadEffects {
             each.effect.refuse(EffectQueue.WRITE_FAILED, lost);
         } else if (!isValid(each)) {
             each.effect.refuse(EffectQueue.WRITE_FAILED, cause());
-        } else if (failure != null && each.step == failure.step()) {
+        } else if (failure != null
+                && (each.step == failure.step() || each.followsCallback && each.step == failure.step() - 1)) {
             each.effect.refuse(EffectQueue.HANDLER_FAILED, failure.cause());
         } else {
             queue.add(appender.lastChange(), each.effect);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Effects wait in a queue, and are released or rejected on the actor's thread. Those that other threads produce on
  * the actor's behalf reach the queue through {@link CrossThreadEffects}.
  *
- * <p>Confined to the actor's thread, except for {@link #whenDurable}.
+ * <p>Confined to the actor's thread, except for {@link #whenDurable} and {@link #afterCallback}.
  */
 public final class DeferredEffects {
     /** An actor with more deferred effects blocks until the journal has caught up, which slows down its senders too. */
@@ -64,7 +64,17 @@ public final class DeferredEffects {
      * any thread, except the actor's while {@link #isHolding} is true.
      */
     public void whenDurable(DeferredEffect effect) {
-        crossThread.whenDurable(effect);
+        crossThread.whenDurable(effect, false);
+    }
+
+    /** Like {@link #whenDurable}, for the reply of a callback, whose own changes must be durable too. */
+    public void afterCallback(DeferredEffect reply) {
+        crossThread.whenDurable(reply, true);
+    }
+
+    /** See {@link CrossThreadEffects#awaitsDetection()}. */
+    boolean awaitsDetection() {
+        return crossThread.awaitsDetection();
     }
 
     /**
@@ -83,7 +93,7 @@ public final class DeferredEffects {
             throw cause;
         }
         crossThread.setBlocked(true);
-        crossThread.drainTo(queue);
+        crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
         hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
@@ -181,7 +191,7 @@ public final class DeferredEffects {
         if (hadChanged) {
             crossThread.fail(isRefusal ? otherRefusal() : cause);
             crossThread.restartStep();
-            crossThread.drainTo(queue);
+            crossThread.drainTo(queue, false);
         }
     }
 
@@ -201,7 +211,7 @@ public final class DeferredEffects {
     void endFailed() {
         if (isHolding()) {
             crossThread.nextStep();
-            crossThread.drainTo(queue);
+            crossThread.drainTo(queue, false);
             expectReceipts();
         }
     }
@@ -222,7 +232,7 @@ public final class DeferredEffects {
         request.reset();
         // Read the failure first, so that every change that became durable before it is seen as durable.
         var cause = appender.failure();
-        crossThread.drainTo(queue);
+        crossThread.drainTo(queue, true);
         queue.release(appender.lastDurable());
         expectReceipts();
         if (cause != null) {

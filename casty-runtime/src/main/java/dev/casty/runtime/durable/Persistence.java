@@ -204,6 +204,22 @@ public final class Persistence {
             erase(rewrite, instance);
         } else if (current != null && instance != null && state.hasDurableState()) {
             writer.write(current, instance, effects, avoidsCreation(intents));
+            if (!exists() && (effects.hasHeld() || effects.isInTransaction())) {
+                keepInitialValues(current, instance);
+            }
+        }
+    }
+
+    /** A reply or a message of an actor without a state may reveal initial values that would differ next time. */
+    private void keepInitialValues(StateTracker<Object> current, Object instance) {
+        var values = current.initialValues();
+        if (!actor.hasVaryingValues(values)) {
+            return;
+        } else if (!actor.existsOnlyByState()) {
+            values.store();
+            writer.write(current, instance, effects, false);
+        } else if (values.note(instance, actor.wallMillis(), actor.retentionMillis())) {
+            writer.writeAsTombstone(current);
         }
     }
 
@@ -277,6 +293,7 @@ public final class Persistence {
         if (current.partsIfAny() == null && !tombstoneData.isPermanent()) {
             return false;
         }
+        current.parts().forgetInitialValues();
         current.parts().accept();
         current.parts().delete(tombstoneData.isPermanent(), tombstoneData.storedSpec());
         if (rewrite != null) {

@@ -5,6 +5,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.durable.fields.InitialValues;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,16 @@ public interface PersistentActor {
     /** Whether the actor is keyed, so that it exists only through its state, and has no children that depend on it. */
     default boolean existsOnlyByState() {
         return false;
+    }
+
+    /** See {@link InitialValues#vary}. */
+    default boolean hasVaryingValues(InitialValues<Object> values) {
+        return false;
+    }
+
+    /** Returns how long the actor keeps the records of its requests. */
+    default long retentionMillis() {
+        return 0;
     }
 
     /** Returns the simple class name of the message that is being handled, or an empty string. */

@@ -2,7 +2,9 @@ package dev.casty.runtime.durable;
 
 import dev.casty.Behavior;
 import dev.casty.spi.Restored;
+import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,9 @@ public final class StaleInstanceGuard {
     private final LoadedState state;
     /** The stale instance whose callback is running, or null. */
     private @Nullable ActorInstance running;
+
+    /** The latest instance that was abandoned with unanswered asks, for as long as they refer to it. */
+    private WeakReference<@Nullable AbandonedInstance> abandoned = new WeakReference<>(null);
 
     StaleInstanceGuard(PersistentActor actor, LoadedState state) {
         this.actor = actor;
@@ -39,13 +44,15 @@ public final class StaleInstanceGuard {
      * @return the error to report if the callback has modified the instance, otherwise null
      */
     public @Nullable IllegalStateException run(ActorInstance stale, Runnable body) {
+        var isModified = new AtomicBoolean();
         running = stale;
         try {
-            if (!stale.isModifiedBy(body, actor.instance(), state.decode(List.of()))) {
-                return null;
-            }
+            ignoring(() -> isModified.set(stale.isModifiedBy(body, actor.instance(), state.decode(List.of()))));
         } finally {
             running = null;
+        }
+        if (!isModified.get()) {
+            return null;
         }
         return new IllegalStateException("a callback of " + actor.path()
                 + " modified fields of the instance from before a restart, so the changes"
@@ -55,5 +62,28 @@ public final class StaleInstanceGuard {
     /** Recreates a stale instance's behavior for the given instance. */
     public Restored<?> recreate(Behavior behavior, Object instance) {
         return state.decode(List.of()).recreate(instance, behavior);
+    }
+
+    /** Begins to watch the actor's instance, whose fields are no longer written. */
+    public AbandonedInstance abandon() {
+        var instance = actor.instance();
+        var known = abandoned.get();
+        if (known == null || known.instance != instance) {
+            var encoder = state.decode(List.of());
+            var behaviors = actor.behaviors();
+            known = new AbandonedInstance(instance, () -> encoder.encodeAll(instance, behaviors));
+            abandoned = new WeakReference<>(known);
+        }
+        return known;
+    }
+
+    /** Runs a hook or a callback whose changes to the abandoned instance no reply depends on. */
+    public void ignoring(Runnable code) {
+        var known = abandoned.get();
+        if (known == null) {
+            code.run();
+        } else {
+            known.ignoring(code);
+        }
     }
 }

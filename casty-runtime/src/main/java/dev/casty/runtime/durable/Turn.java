@@ -213,6 +213,25 @@ public final class Turn {
         finish();
     }
 
+    /**
+     * Processes the journal's receipts, after an empty turn if a callback on another thread has replied.
+     *
+     * @param instance null if the actor has none now
+     * @return a write failure the first time it is seen, else null
+     */
+    public @Nullable JournalException settle(@Nullable Object instance) {
+        if (effects().awaitsDetection()) {
+            effects().begin();
+            try {
+                persistence.append(ifCurrent(instance), Intents.NONE);
+                finish();
+            } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+                actor.failed(new ActorFailure(e, null), false);
+            }
+        }
+        return persistence.settle();
+    }
+
     /** Called after the stop hook, whose write is the last one that can include a snapshot. */
     public void afterStopHook(boolean isPassivating) {
         if (fields == Fields.CURRENT) {

@@ -28,6 +28,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,9 +79,12 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /**
      * The handler's reply while it waits for the journal. Storing it in a {@link HeldReply}, like other replies, would
      * cost the journal's thread one more cache miss per ask. If the reply is deferred instead, this is the type of the
-     * asked actor, whose refusals apply to it.
+     * asked actor, whose refusals apply to it, or a {@link Guarded}.
      */
     private @Nullable Object answer;
+
+    /** A deferred reply whose instance has been abandoned. */
+    private record Guarded(ActorType<?, ?> type, BooleanSupplier hasLostChange) {}
 
     protected Ask(Object content, ActorEndpoint asked) {
         this.content = content;
@@ -164,7 +168,22 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     }
 
     private Throwable markIfDeclared(Throwable cause) {
-        return isDeferred() && answer instanceof ActorType<?, ?> type ? Refusals.mark(type, cause, events()) : cause;
+        var deferred = isDeferred() ? answer : null;
+        var type = deferred instanceof Guarded guarded ? guarded.type : deferred;
+        return type instanceof ActorType<?, ?> known ? Refusals.mark(known, cause, events()) : cause;
+    }
+
+    /** Makes a deferred reply depend on a check of the instance that has deferred it, unless it already has one. */
+    final void guard(BooleanSupplier hasLostChange) {
+        if (answer instanceof ActorType<?, ?> type) {
+            answer = new Guarded(type, hasLostChange);
+            defer(); // publishes it
+        }
+    }
+
+    /** Whether a callback has changed the abandoned instance that owes the reply. */
+    public final boolean hasLostChange() {
+        return isDeferred() && answer instanceof Guarded guarded && guarded.hasLostChange.getAsBoolean();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.ask;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Tracks the asks that an actor will answer after their handlers have returned. Thread-safe. */
@@ -29,6 +30,11 @@ public final class OwedReplies {
     public synchronized boolean hasRemoteCaller() {
         purge();
         return unanswered.stream().anyMatch(ReceivedAsk.class::isInstance);
+    }
+
+    /** See {@link Ask#guard}. */
+    public synchronized void guard(BooleanSupplier hasLostChange) {
+        unanswered.forEach(each -> each.guard(hasLostChange));
     }
 
     /** Removes and returns the unanswered asks that match. */

@@ -5,6 +5,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.dispatch.Runner;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     private final @Nullable Owner origin;
 
     private volatile boolean wasWritten;
+    private volatile @Nullable BooleanSupplier guard;
 
     /** Stores the replies of an actor. */
     public interface Owner {
@@ -60,6 +62,17 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     /** Whether this handle has been serialized, so that the reply presumably doesn't depend on this activation. */
     public boolean wasWritten() {
         return wasWritten;
+    }
+
+    /** Makes a reply from another thread depend on a check of the instance that has this handle, unless it already has one. */
+    public void guard(BooleanSupplier hasLostChange) {
+        if (guard == null) {
+            guard = hasLostChange;
+        }
+    }
+
+    public boolean hasLostChange() {
+        return guard instanceof BooleanSupplier check && check.getAsBoolean();
     }
 
     public String key() {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -164,6 +165,13 @@ public final class ActorEffects {
     /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
     public boolean owesReplyFromMemory() {
         return requests != null && requests.owesReplyFromMemory();
+    }
+
+    /** See {@link StoredReplyTo#guard}. */
+    public void guardReplies(BooleanSupplier hasLostChange) {
+        if (requests != null) {
+            requests.guardReplies(hasLostChange);
+        }
     }
 
     /**

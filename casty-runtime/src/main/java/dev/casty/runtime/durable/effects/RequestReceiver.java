@@ -15,6 +15,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.AbandonedInstance;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectHost;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +102,10 @@ final class RequestReceiver {
 
     private boolean isNeeded(StoredReplyTo handle) {
         return table.pending(handle) != null;
+    }
+
+    void guardReplies(BooleanSupplier hasLostChange) {
+        handles.forEach(each -> each.guard(hasLostChange));
     }
 
     /** Each new handle pays for checking two older ones, so that the finished ones don't pile up. */
@@ -353,7 +359,14 @@ final class RequestReceiver {
         if (holder != null && activation.host.isOnOwnThread() && activation.run(() -> answer(request, answer))) {
             return;
         }
-        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, answer)));
+        var checked = request.hasLostChange()
+                ? new Answer(
+                        new RequestStatus(
+                                RequestStatus.Kind.NO_REPLY,
+                                activation.path + " has no reply, because " + AbandonedInstance.LOST_CHANGE),
+                        null)
+                : answer;
+        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, checked)));
         if (holder == null) {
             effect.release();
         } else {

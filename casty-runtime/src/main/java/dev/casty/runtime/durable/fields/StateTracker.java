@@ -77,6 +77,7 @@ public final class StateTracker<A> {
             loader.finish();
             loader = null;
         }
+        initialValues().restore(actor);
         var reverts = Arrays.equals(state.behaviors, TrackedState.NO_BEHAVIORS)
                 ? List.<Runnable>of()
                 : state.fields.stream().map(each -> each.revertToLoaded(actor)).toList();
@@ -103,6 +104,10 @@ public final class StateTracker<A> {
                         .map(each -> each.field)
                         .toList()
                 : List.of();
+    }
+
+    public InitialValues<A> initialValues() {
+        return new InitialValues<>(state);
     }
 
     /** Returns the names of the stored fields that the class lacks, and that snapshots keep. */

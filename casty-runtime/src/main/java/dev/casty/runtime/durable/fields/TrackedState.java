@@ -54,6 +54,10 @@ final class TrackedState<A> implements StateSchema {
     /** Whether a field that was added to the class has an initial value that the journal must get. */
     boolean hasUnstoredValue;
 
+    /** The fields whose initial values would differ next time; null until an actor without a state has needed to know. */
+    @Nullable
+    List<Integer> varyingFields;
+
     /** Present only for a versioned state, from loading until the journal has it in the class's version. */
     @Nullable
     StateMigration migration;

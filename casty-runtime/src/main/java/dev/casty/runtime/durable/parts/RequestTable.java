@@ -30,6 +30,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /** The entry that stands for the ids in the table of requests. It keeps a tombstone until the last one expires, and shows that the table must be consulted. */
     private static final String ROWS = SKIPPED + "ids";
 
+    /** The entry with the initial values that an actor without a state has revealed. */
+    static final String INITIAL_VALUES = SKIPPED + "initial";
+
     private static final Fingerprint NO_MESSAGE = Fingerprint.ofType("");
 
     public static final int MAX_SOURCES = 10_000;
@@ -201,6 +204,12 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         edit(ROWS, null);
     }
 
+    /** Sets the {@link #INITIAL_VALUES}, as part of the current change. */
+    public void setInitialValues(byte[] values, long expiryMillis) {
+        var content = new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", values), "");
+        edit(INITIAL_VALUES, new Request(INITIAL_VALUES, 0, 0, expiryMillis, NO_MESSAGE, content));
+    }
+
     /** Returns the size of the replies to {@code once} requests. */
     public long replyBytes() {
         return replyBytes;
@@ -225,7 +234,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */
     public void eraseReplies() {
         for (var each : List.copyOf(all())) {
-            if (each.key().startsWith(SkippedNumbers.CAUSES)) {
+            if (each.key().startsWith(SkippedNumbers.CAUSES) || each.key().equals(INITIAL_VALUES)) {
                 note(each.key(), null);
             } else if (each.prefix().equals(ID) || each.prefix().equals(SOURCE)) {
                 note(

@@ -216,6 +216,18 @@ public final class StateParts {
         return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isOrphan(sequence);
     }
 
+    /** Returns the note with the initial values that an actor without a state has revealed, or null. */
+    public RequestTable.@Nullable Request initialValues() {
+        return hasRequests() ? requests().get(RequestTable.INITIAL_VALUES) : null;
+    }
+
+    /** The next incarnation must get new ones. A snapshot must follow. */
+    public void forgetInitialValues() {
+        if (initialValues() != null) {
+            requests().note(RequestTable.INITIAL_VALUES, null);
+        }
+    }
+
     /**
      * Makes a tombstone for an actor that has never had a state. Its activation continues, and may refer to empty parts
      * that a failed handler has created, so those must not be replaced.
@@ -256,6 +268,7 @@ public final class StateParts {
             activationRecord().accept();
         }
         tombstone().beginIncarnation();
+        forgetInitialValues();
         if (hasEvents()) {
             events().beginIncarnation();
         }

@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.fields.InitialCollections;
 import dev.casty.runtime.durable.fields.StateTracker;
+import dev.casty.runtime.durable.fields.VaryingInitializers;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.journal.StateForms;
@@ -52,7 +53,16 @@ final class ScratchActors implements ViewStore.RowSource {
         this.provisions = provisions;
         this.surroundings = surroundings;
         this.activation = activation;
-        initializers = new VaryingInitializers(platform);
+        initializers = new VaryingInitializers(() -> pause(platform));
+    }
+
+    private static void pause(Platform platform) {
+        long end = platform.clock().nanoTime() + VaryingInitializers.INTERVAL.toNanos();
+        for (long left = end - platform.clock().nanoTime();
+                left > 0 && !Thread.currentThread().isInterrupted();
+                left = end - platform.clock().nanoTime()) {
+            platform.dispatcher().park(left);
+        }
     }
 
     @Override

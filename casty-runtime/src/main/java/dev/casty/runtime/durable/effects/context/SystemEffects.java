@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.StateLocks;
 import dev.casty.runtime.durable.effects.repair.ChangedActors;
 import dev.casty.runtime.durable.effects.stream.EventWatches;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
+import dev.casty.runtime.durable.fields.VaryingInitializers;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.RateLimit;
 import dev.casty.runtime.time.Scheduler;
@@ -66,6 +67,7 @@ public final class SystemEffects {
     private final Map<Class<?>, RateLimit> retentionWarnings = new ConcurrentHashMap<>();
     private final ChangedActors changedActors = new ChangedActors();
     private final StateLocks stateLocks = new StateLocks();
+    private final VaryingInitializers initializers = VaryingInitializers.inRealTime();
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
     private volatile Runnable logListener = () -> {};
@@ -114,6 +116,10 @@ public final class SystemEffects {
 
     public EventWatches eventWatches() {
         return eventWatches;
+    }
+
+    public VaryingInitializers initializers() {
+        return initializers;
     }
 
     FailureRegistry registry() {

@@ -1,9 +1,6 @@
 package dev.casty.tests.guarantees.program;
 
-import static dev.casty.tests.fixtures.ExpectedFailure.ABORT_ENDS_EARLIER_WORK;
 import static dev.casty.tests.fixtures.ExpectedFailure.FAILED_STAGE_DEPENDS_ON_WAY;
-import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_LEAVES_TRACE;
-import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_WITH_DEFAULTS_1;
 
 import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
@@ -99,23 +96,11 @@ final class StepGenerator {
 
     private Action rolledBack(int node, String actor) {
         var commands = new ArrayList<>(some(() -> choices.oneIn(3) ? disruption() : continuing(actor)));
-        if (choices.oneIn(3) && canParticipate(actor) && !ABORT_ENDS_EARLIER_WORK.isAvoided()) {
+        if (choices.oneIn(3) && canParticipate(actor)) {
             return new Action.Step(node, actor, Way.ABORTED_TRANSACTION, List.copyOf(commands));
-        } else if (defaults == Defaults.V1 && REFUSAL_WITH_DEFAULTS_1.isAvoided()) {
-            return new Action.Step(node, actor, Way.NONE, List.of());
         }
-        commands.removeIf(each -> REFUSAL_LEAVES_TRACE.isAvoided() && survivesRefusal(each));
         commands.add(new Command.Decline(defaults == Defaults.V1 || choices.oneIn(2)));
         return new Action.Step(node, actor, way(actor), List.copyOf(commands));
-    }
-
-    private static boolean survivesRefusal(Command command) {
-        return command instanceof Command.Schedule
-                || command instanceof Command.CancelTimers
-                || command instanceof Command.Spawn
-                || command instanceof Command.StopChild
-                || command instanceof Command.Unstash
-                || command instanceof Command.Stop;
     }
 
     private List<Command> some(Supplier<Command> commands) {
