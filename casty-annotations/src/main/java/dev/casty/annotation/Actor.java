@@ -39,9 +39,9 @@ public @interface Actor {
      *
      * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and supervision is
      * not involved. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
-     * actor throws a refusal, its changes and effects are rolled back. If it had changed the state, an instance with a
-     * start hook or unpersisted fields is then replaced, as in a restart. Any other actor has no committed state to
-     * return to, so it must refuse before it changes anything.
+     * actor throws a refusal, its changes and effects are rolled back. If there was anything to undo, an instance with
+     * unpersisted fields is then replaced, as in a restart. Any other actor has no committed state to return to, so it
+     * must refuse before it changes anything.
      *
      * <p>An exception from a hook, a continuation or an {@code @OnResult} method is always a failure.
      */
