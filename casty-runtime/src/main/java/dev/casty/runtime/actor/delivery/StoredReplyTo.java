@@ -72,7 +72,8 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     }
 
     public boolean hasLostChange() {
-        return guard instanceof BooleanSupplier check && check.getAsBoolean();
+        var check = guard;
+        return check != null && check.getAsBoolean();
     }
 
     public String key() {
