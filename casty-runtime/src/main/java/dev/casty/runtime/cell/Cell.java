@@ -230,7 +230,7 @@ public final class Cell extends ScheduledCell
 
     @Override
     public void enqueueReply(Envelope element) {
-        environment().enqueueInOrder(this, element, true);
+        environment().host().enqueueInOrder(this, true, () -> enqueue(element));
     }
 
     @Override
@@ -743,20 +743,20 @@ public final class Cell extends ScheduledCell
 
     @Override
     public void uses(MarkedFeature feature) {
-        environment().uses(feature);
+        environment().host().uses(feature);
     }
 
     @Override
     public boolean hasLegacyPeers() {
         var persistence = persistence();
-        return environment().hasLegacyPeers()
+        return environment().host().hasLegacyPeers()
                 || persistence != null && persistence.recovery().hasOtherProcesses();
     }
 
     @Override
     public void beforeTombstone() {
         cold().leavesTombstone = true;
-        environment().leavesTombstone(this);
+        environment().host().leavesTombstone(this);
     }
 
     @Override

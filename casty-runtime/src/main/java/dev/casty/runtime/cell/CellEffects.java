@@ -2,7 +2,6 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
-import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
@@ -12,7 +11,6 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.supervision.CellState;
-import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -24,7 +22,6 @@ import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.runtime.durable.effects.stream.EventReads;
 import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
@@ -49,12 +46,12 @@ final class CellEffects implements EffectHost {
 
     /** Returns a durable cell's effects, creating them if it has none for its current state. */
     static ActorEffects of(Cell cell) {
-        var effects = ActorEffects.of(
-                cell.cold().effects,
-                () -> new CellEffects(cell),
-                cell.environment().effects());
-        cell.cold().effects = effects;
-        return effects;
+        var cold = cell.cold();
+        if (cold.effects == null || cold.effects.closeIfOutdated()) {
+            cold.effects = new ActorEffects(
+                    new CellEffects(cell), cell.turn(), cell.environment().effects());
+        }
+        return cold.effects;
     }
 
     /** Returns the interpreter of a saga, for questions that run none of its methods. */
@@ -273,23 +270,8 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public Persistence persistence() {
-        return turn.persistence();
-    }
-
-    @Override
-    public Turn turn() {
-        return turn;
-    }
-
-    @Override
     public @Nullable Object instance() {
         return cell.instanceIfAny();
-    }
-
-    @Override
-    public @Nullable StoredCopies storedCopies() {
-        return cell.environment().storedCopies();
     }
 
     @Override
@@ -300,11 +282,6 @@ final class CellEffects implements EffectHost {
     @Override
     public String storedPath(String path) {
         return cell.environment().storedPath(path);
-    }
-
-    @Override
-    public Surroundings surroundings() {
-        return cell.surroundings();
     }
 
     @Override

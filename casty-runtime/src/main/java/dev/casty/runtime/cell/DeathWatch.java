@@ -172,7 +172,7 @@ final class DeathWatch {
         if (message != null) {
             var notice = new Notice(cell, other, message);
             of(cell).queued.put(other, notice);
-            cell.environment().enqueueInOrder(cell, notice, false);
+            cell.environment().host().enqueueInOrder(cell, false, () -> cell.enqueue(notice));
         }
     }
 
@@ -212,7 +212,7 @@ final class DeathWatch {
         if (cell.hasMoved()) {
             watcher.watchedMoved(cell);
         } else {
-            cell.environment().afterMessagesTo(watcher, () -> watcher.watchedStopped(cell));
+            cell.environment().host().afterMessagesTo(watcher, () -> watcher.watchedStopped(cell));
         }
     }
 

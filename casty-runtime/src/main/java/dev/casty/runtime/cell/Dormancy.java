@@ -134,7 +134,7 @@ final class Dormancy {
         if (cell.isClustered()) {
             cell.cold().passivated = persistence != null && persistence.isTombstone();
             cell.enter(CellState.FAILED); // takes no more messages, which the host forwards
-            cell.environment().release(cell);
+            cell.environment().host().release(cell);
         } else {
             Lifecycle.stop(cell);
         }

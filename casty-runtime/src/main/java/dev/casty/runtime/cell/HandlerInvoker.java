@@ -161,15 +161,15 @@ final class HandlerInvoker {
 
     private static Ending endingOf(Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message) {
         if (cell.isMarked(Marks.STASHED)) {
-            return Ending.STASHED;
+            return new Ending.Stashed();
         } else if (!(outcome instanceof Outcome)) {
             return new Ending.Replied(outcome);
         } else if (outcome == Outcome.UNHANDLED) {
             return unhandled(cell, handlers, message);
         } else if (outcome == Outcome.LATER || cell.isMarked(Marks.ANSWERED)) {
-            return Ending.ANSWERED;
+            return new Ending.Answered();
         }
-        return outcome == Outcome.SILENT ? new Ending.Unanswered(handlers) : Ending.ACKNOWLEDGED;
+        return outcome == Outcome.SILENT ? new Ending.Unanswered(handlers) : new Ending.Replied(null);
     }
 
     private static Ending unhandled(Cell cell, Handlers<?> handlers, Object message) {

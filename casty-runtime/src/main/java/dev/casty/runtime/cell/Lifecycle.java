@@ -31,7 +31,7 @@ final class Lifecycle {
         StateType<Object> state = null;
         if (cell.plan().durable()) {
             state = cell.type().state();
-        } else if (name != null && cell.parent() == null && environment.isOwned(name)) {
+        } else if (name != null && cell.parent() == null && environment.host().isOwned(name)) {
             state = new EmptyStateType(cell.type().stableName());
         }
         var journal = state == null ? null : environment.journal(cell.path());

@@ -30,7 +30,7 @@ public record LocalReceivers(Environment environment) implements ReceiverLocator
     public void locate(
             ActorEndpoint receiver, ActorType<?, ?> type, byte @Nullable [] storedSpec, Consumer<ActorEndpoint> found) {
         if (storedSpec != null && !receiver.path().startsWith("/")) {
-            environment.spawnClustered(receiver.path(), storedSpec);
+            environment.host().spawnStored(receiver.path(), storedSpec);
         }
         var named = receiver instanceof Cell cell && cell.hasLastingPath()
                 ? new PathTarget(environment, cell.path(), type)

@@ -566,7 +566,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         var previous = cold.wait;
         cold.wait = wait;
         if (!(wait.receiver() instanceof ScheduledCell)) {
-            environment().mayWaitForOtherNode();
+            environment().host().mayWaitForOtherNode();
         }
         return previous;
     }

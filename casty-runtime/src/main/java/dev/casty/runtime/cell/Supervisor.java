@@ -145,7 +145,7 @@ final class Supervisor {
         if (cell.parent() != null && cell.instanceIfAny() != null) {
             beginRestart(new Restart(failure, 0, 0));
         } else {
-            cell.environment().stateLost(cell);
+            cell.environment().host().ownershipLost(cell);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
@@ -20,11 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the actor's thread, except for {@link #whenDurable}.
  */
 final class CrossThreadEffects {
-    private final String key;
-    private final OpenJournal journal;
     private final JournalAppender appender;
-    /** Asks the actor to {@linkplain #drainTo drain} the submitted effects soon. */
-    private final Runnable notifyActor;
 
     /** Incremented when a handler or hook starts and ends, so it is odd while one runs. Only the actor writes it. */
     private volatile long step;
@@ -58,11 +53,8 @@ final class CrossThreadEffects {
         }
     }
 
-    CrossThreadEffects(String key, OpenJournal journal, JournalAppender appender, Runnable notifyActor) {
-        this.key = key;
-        this.journal = journal;
+    CrossThreadEffects(JournalAppender appender) {
         this.appender = appender;
-        this.notifyActor = notifyActor;
     }
 
     // ---- called by the actor
@@ -122,7 +114,7 @@ final class CrossThreadEffects {
     /** Returns why this node no longer owns the state, or null if it still does. Thread-safe. */
     @Nullable
     JournalException ownershipLoss() {
-        return journal.lost(key);
+        return appender.journal.lost(appender.key);
     }
 
     // ---- effects from other threads
@@ -145,7 +137,7 @@ final class CrossThreadEffects {
         queue.add(submission);
         boolean wasBlocked = blocked;
         if (!wasBlocked && !ended) {
-            notifyActor.run();
+            appender.settleRequest.run();
         } else if (queue.remove(submission)) {
             // The actor is blocked or has ended, so this thread decides.
             var lost = ownershipLoss();
@@ -192,7 +184,7 @@ final class CrossThreadEffects {
         var source = submitted;
         for (var each = source == null ? null : source.peek(); source != null && each != null; each = source.peek()) {
             if (canDetect && awaitsDetection(each)) {
-                notifyActor.run();
+                appender.settleRequest.run();
                 return;
             } else if (source.remove(each)) {
                 admit(each, queue);

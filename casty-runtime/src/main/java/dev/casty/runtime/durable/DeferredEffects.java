@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
@@ -24,17 +23,15 @@ public final class DeferredEffects {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final JournalAppender appender;
-    private final SettleRequest request;
     private final EffectQueue queue = new EffectQueue();
     private final CrossThreadEffects crossThread;
 
     private boolean isInTransaction;
     private boolean hasReleasedEarly;
 
-    DeferredEffects(String key, OpenJournal journal, JournalAppender appender, SettleRequest request) {
+    DeferredEffects(JournalAppender appender) {
         this.appender = appender;
-        this.request = request;
-        crossThread = new CrossThreadEffects(key, journal, appender, request);
+        crossThread = new CrossThreadEffects(appender);
     }
 
     // ---- while a handler or a hook runs
@@ -127,7 +124,7 @@ public final class DeferredEffects {
     public void requireNoTransaction(String action) {
         if (isInTransaction) {
             throw new IllegalStateException(
-                    request.actor().path() + " was asked in a transaction, where a handler must not " + action);
+                    appender.key + " was asked in a transaction, where a handler must not " + action);
         }
     }
 
@@ -222,14 +219,14 @@ public final class DeferredEffects {
     private void expectReceipts() {
         appender.notifyOfReceipts(!queue.isEmpty());
         if (queue.hasReleasable(appender.lastDurable())) {
-            request.run(); // the receipt arrived before notifications were enabled
+            appender.settleRequest.run(); // the receipt arrived before notifications were enabled
         }
     }
 
     /** Releases the effects of durable changes, and rejects those of failed ones. Returns the failure, or null. */
     @Nullable
     JournalException settle() {
-        request.reset();
+        appender.settleRequest.reset();
         // Read the failure first, so that every change that became durable before it is seen as durable.
         var cause = appender.failure();
         crossThread.drainTo(queue, true);

@@ -43,10 +43,13 @@ final class JournalAppender {
         }
     }
 
-    private final OpenJournal journal;
-    private final Dispatcher dispatcher;
+    /** The actor's key, cached because the journal's lookups are faster with the same string instance. */
+    final String key;
+
+    final OpenJournal journal;
+    final Dispatcher dispatcher;
     /** Called after a failure, and after each receipt while notifications are enabled. */
-    private final SettleRequest onReceipt;
+    final SettleRequest settleRequest;
 
     private final BooleanSupplier isOutdated;
 
@@ -72,30 +75,34 @@ final class JournalAppender {
 
     private @Nullable Consumer<Commit> stage;
 
-    JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt, @Nullable TenureGuard tenure) {
+    JournalAppender(
+            PersistentActor actor,
+            String key,
+            OpenJournal journal,
+            Dispatcher dispatcher,
+            @Nullable TenureGuard tenure) {
+        this.key = key;
         this.journal = journal;
         this.dispatcher = dispatcher;
-        this.onReceipt = onReceipt;
+        settleRequest = new SettleRequest(actor);
         isOutdated = tenure == null ? CommitEntry.NEVER_OUTDATED : () -> failure != null || tenure.isBusyElsewhere();
     }
 
-    void append(String path, Entry.Kind kind, byte[] payload, Attachments attached) {
-        append(path, kind, payload, null, attached, List.of());
+    void append(Entry.Kind kind, byte[] payload, Attachments attached) {
+        append(kind, payload, null, attached, List.of());
     }
 
     /** Appends a snapshot that is itself a change, so that later effects wait for it. */
     void replace(
-            String path,
             byte[] snapshot,
             @Nullable Supplier<QueryableState> state,
             Attachments attached,
             List<DeferredEffect> effects) {
-        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), attached, effects);
+        append(Entry.Kind.SNAPSHOT, snapshot, queryableState(state), attached, effects);
         lastChange = lastAppended;
     }
 
     void append(
-            String path,
             Entry.Kind kind,
             byte[] payload,
             @Nullable QueryableState state,
@@ -104,9 +111,9 @@ final class JournalAppender {
         latest = null;
         var entry = newEntry(null, null, Attachments.NONE, effects);
         boolean isStamped = kind != Entry.Kind.DELETION
-                && payload.length <= Math.min(MAX_STAMPED_BYTES, journal.maxPayloadBytes(path) - EntryStamp.MAX_BYTES);
+                && payload.length <= Math.min(MAX_STAMPED_BYTES, maxEntryBytes() - EntryStamp.MAX_BYTES);
         var stamped = isStamped ? stamp(payload, messageName()) : payload;
-        commit(path, kind, new EntryContent.Sealed(stamped, state, attached), entry);
+        commit(kind, new EntryContent.Sealed(stamped, state, attached), entry);
         if (kind != Entry.Kind.SNAPSHOT) {
             lastChange = lastAppended;
         }
@@ -118,20 +125,20 @@ final class JournalAppender {
      * @param effects the effects that wait only for this entry. The thread that delivers the receipt releases them, without
      *     having to wake the actor
      */
-    void append(String path, ChangeEntry changes, Attachments attached, List<DeferredEffect> effects) {
+    void append(ChangeEntry changes, Attachments attached, List<DeferredEffect> effects) {
         var state = queryableState(changes.queryable());
         if (!changes.isSmall()) {
-            append(path, Entry.Kind.CHANGE, changes.payload(), state, attached, effects);
+            append(Entry.Kind.CHANGE, changes.payload(), state, attached, effects);
             return;
         }
         var entry = newEntry(changes, state, attached, effects);
         latest = entry;
-        commit(path, Entry.Kind.CHANGE, entry, entry);
+        commit(Entry.Kind.CHANGE, entry, entry);
         lastChange = lastAppended;
     }
 
-    private void commit(String path, Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
-        var commit = Commit.of(new CommitEntry(null, path, lastAppended, kind, content, isOutdated), receipt);
+    private void commit(Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
+        var commit = Commit.of(new CommitEntry(null, key, lastAppended, kind, content, isOutdated), receipt);
         if (stage == null) {
             commit.submitTo(journal);
         } else {
@@ -149,13 +156,22 @@ final class JournalAppender {
         }
     }
 
+    PersistentActor actor() {
+        return settleRequest.actor();
+    }
+
+    /** Returns the size of the largest entry that the journal takes. */
+    int maxEntryBytes() {
+        return journal.maxPayloadBytes(key);
+    }
+
     private String messageName() {
-        return onReceipt.actor().messageName();
+        return actor().messageName();
     }
 
     /** Thread-safe, so that coalesced changes are stamped only once, when they are written. */
     byte[] stamp(byte[] payload, String message) {
-        return new EntryStamp(onReceipt.actor().wallMillis(), message).appendTo(payload);
+        return new EntryStamp(actor().wallMillis(), message).appendTo(payload);
     }
 
     private CoalescedEntry newEntry(
@@ -225,7 +241,7 @@ final class JournalAppender {
         if (failure == null) {
             failure = cause;
         }
-        onReceipt.run();
+        settleRequest.run();
     }
 
     private void received() {
@@ -236,7 +252,7 @@ final class JournalAppender {
         }
         // Read the flag after publishing the receipt. expect()'s callers do the reverse, so one side sees the other.
         if (notifiesOfReceipts || failure != null) {
-            onReceipt.run();
+            settleRequest.run();
         }
     }
 

@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Persistence {
     private final PersistentActor actor;
-    /** The actor's path, cached because the journal's lookups are faster with the same string instance. */
-    private final String key;
 
-    private final OpenJournal journal;
     private final JournalAppender appender;
     private final SnapshotWriter snapshots;
     private final LoadedState state;
@@ -62,19 +59,16 @@ public final class Persistence {
             Dispatcher dispatcher,
             @Nullable RequestStore requests) {
         this.actor = actor;
-        key = actor.path();
-        this.journal = journal;
-        var request = new SettleRequest(actor);
+        var key = actor.path();
         var turns = ReadModels.tenureOf(journal);
         var tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
-        appender = new JournalAppender(journal, dispatcher, request, tenure);
-        snapshots = new SnapshotWriter(key, journal, appender, dispatcher, request);
+        appender = new JournalAppender(actor, key, journal, dispatcher, tenure);
+        snapshots = new SnapshotWriter(appender);
         state = new LoadedState(actor, type);
-        writer = new StateWriter(actor, key, journal, appender, snapshots);
-        effects = new DeferredEffects(key, journal, appender, request);
+        writer = new StateWriter(appender, snapshots);
+        effects = new DeferredEffects(appender);
         lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
-        recovery = new StateRecovery(actor, key, journal, appender, snapshots, state, writer, effects, lookups, tenure);
-
+        recovery = new StateRecovery(appender, snapshots, state, writer, effects, lookups, tenure);
         EffectHolder.enable();
     }
 
@@ -83,7 +77,7 @@ public final class Persistence {
     }
 
     public OpenJournal journal() {
-        return journal;
+        return appender.journal;
     }
 
     public DeferredEffects effects() {
@@ -378,7 +372,7 @@ public final class Persistence {
 
     /** Returns the size of the largest entry that the journal takes. */
     public int maxEntryBytes() {
-        return journal.maxPayloadBytes(key);
+        return appender.maxEntryBytes();
     }
 
     /** Returns the approximate size of the state's journal entries. */
@@ -403,16 +397,16 @@ public final class Persistence {
 
     /** Whether the journal tracks wake times and reports the actors that are due. */
     public boolean wakesActors() {
-        return journal.wakesActors();
+        return journal().wakesActors();
     }
 
     public Ownership ownership() {
-        return new Ownership(journal, key);
+        return new Ownership(journal(), appender.key);
     }
 
     /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
     public boolean helpWrite(BooleanSupplier done) {
-        return journal.help(done);
+        return journal().help(done);
     }
 
     // ---- settling

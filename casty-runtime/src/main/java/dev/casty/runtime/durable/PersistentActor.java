@@ -16,14 +16,11 @@ public interface PersistentActor {
     String path();
 
     /** Returns the path in the spelling that is the same with and without a cluster. */
-    default String storedPath() {
-        return path();
-    }
+    String storedPath();
 
     /** Returns the actor's data outside its state, such as logged events, or null if the storage has none. */
-    default @Nullable StoredCopies storedCopies() {
-        return null;
-    }
+    @Nullable
+    StoredCopies storedCopies();
 
     /** Returns the context for encoding and decoding refs in the state. */
     Surroundings surroundings();
@@ -37,24 +34,16 @@ public interface PersistentActor {
     void requestStop();
 
     /** Whether a handler may be rolled back in place, which needs a copy of the fields. */
-    default boolean rollsBackInPlace(Object instance) {
-        return false;
-    }
+    boolean rollsBackInPlace(Object instance);
 
     /** Whether the actor is keyed, so that it exists only through its state, and has no children that depend on it. */
-    default boolean existsOnlyByState() {
-        return false;
-    }
+    boolean existsOnlyByState();
 
     /** See {@link InitialValues#vary}. */
-    default boolean hasVaryingValues(InitialValues<Object> values) {
-        return false;
-    }
+    boolean hasVaryingValues(InitialValues<Object> values);
 
     /** Returns how long the actor keeps the records of its requests. */
-    default long retentionMillis() {
-        return 0;
-    }
+    long retentionMillis();
 
     /** Returns the simple class name of the message that is being handled, or an empty string. */
     String messageName();
@@ -63,25 +52,19 @@ public interface PersistentActor {
     long wallMillis();
 
     /** Returns the spec from which the actor can be reactivated, or null if it needs none or that can't be encoded. */
-    default byte @Nullable [] encodeSpec() {
-        return null;
-    }
+    byte @Nullable [] encodeSpec();
 
     /** Called within the deleting handler's change, just before the state is deleted. */
-    default TombstoneData beforeDeletion() {
-        return new TombstoneData(false, null);
-    }
+    TombstoneData beforeDeletion();
 
     /** Called for each entry that earlier releases would refuse. */
-    default void uses(MarkedFeature feature) {}
+    void uses(MarkedFeature feature);
 
     /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
-    default boolean hasLegacyPeers() {
-        return false;
-    }
+    boolean hasLegacyPeers();
 
     /** Called just before a tombstone is written. */
-    default void beforeTombstone() {}
+    void beforeTombstone();
 
     /**
      * The data that an actor adds to its tombstone.

@@ -1,9 +1,7 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.journal.Entry;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.storage.readmodel.Attachments;
@@ -43,11 +41,7 @@ final class SnapshotWriter {
 
     private static final byte[] FAILED = {};
 
-    private final String key;
-    private final OpenJournal journal;
     private final JournalAppender appender;
-    private final Dispatcher dispatcher;
-    private final Runnable onEncoded;
 
     private long changeBytes;
     private long bytes;
@@ -57,18 +51,8 @@ final class SnapshotWriter {
     /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
     private boolean forceInline;
 
-    /**
-     * Creates the snapshot writer for one actor.
-     *
-     * @param onEncoded called on any thread when a background snapshot is ready for {@link #writeIfEncoded()}
-     */
-    SnapshotWriter(
-            String key, OpenJournal journal, JournalAppender appender, Dispatcher dispatcher, Runnable onEncoded) {
-        this.key = key;
-        this.journal = journal;
+    SnapshotWriter(JournalAppender appender) {
         this.appender = appender;
-        this.dispatcher = dispatcher;
-        this.onEncoded = onEncoded;
     }
 
     /** A snapshot that is being encoded in the background, with the changes made since it was taken. */
@@ -86,10 +70,11 @@ final class SnapshotWriter {
             try {
                 bytes = snapshot.get();
             } catch (RuntimeException e) {
-                Log.LOG.debug("Encoding the snapshot of {} in the background failed; the actor will retry", key, e);
+                Log.LOG.debug(
+                        "Encoding the snapshot of {} in the background failed; the actor will retry", appender.key, e);
             } finally {
                 result = bytes;
-                onEncoded.run();
+                appender.settleRequest.run();
             }
         }
 
@@ -115,7 +100,7 @@ final class SnapshotWriter {
 
         @Override
         public String toString() {
-            return "the snapshot of " + key;
+            return "the snapshot of " + appender.key;
         }
     }
 
@@ -172,7 +157,7 @@ final class SnapshotWriter {
     }
 
     private int sizeOf(byte[] payload) {
-        return payload.length + key.length() + ENTRY_OVERHEAD_BYTES;
+        return payload.length + appender.key.length() + ENTRY_OVERHEAD_BYTES;
     }
 
     /** Counts an appended change. */
@@ -203,7 +188,7 @@ final class SnapshotWriter {
         return inProgress == null
                 && changeBytes > 0
                 && bytes + changeBytes <= MAX_SMALL_STATE_BYTES
-                && journal.snapshotThresholdBytes() >= MAX_SMALL_STATE_BYTES;
+                && appender.journal.snapshotThresholdBytes() >= MAX_SMALL_STATE_BYTES;
     }
 
     /** Whether the last snapshot or a later change makes earlier versions of Casty reject the state. */
@@ -216,7 +201,7 @@ final class SnapshotWriter {
     }
 
     private boolean isDueAt(long changed) {
-        return inProgress == null && changed > Math.max(journal.snapshotThresholdBytes(), bytes);
+        return inProgress == null && changed > Math.max(appender.journal.snapshotThresholdBytes(), bytes);
     }
 
     /**
@@ -239,7 +224,7 @@ final class SnapshotWriter {
         return bytes <= MAX_ROW_BYTES
                 && bytes + changed > SHORT_ROW_BYTES
                 && inProgress == null
-                && journal.snapshotThresholdBytes() < MAX_SMALL_STATE_BYTES
+                && appender.journal.snapshotThresholdBytes() < MAX_SMALL_STATE_BYTES
                 && WakeTime.isIn(change);
     }
 
@@ -251,7 +236,7 @@ final class SnapshotWriter {
     byte @Nullable [] tryEncode(Supplier<byte[]> snapshot) {
         try {
             var encoded = snapshot.get();
-            return encoded.length <= journal.maxPayloadBytes(key) ? encoded : null;
+            return encoded.length <= appender.maxEntryBytes() ? encoded : null;
         } catch (RuntimeException | Error e) {
             return null;
         }
@@ -272,7 +257,7 @@ final class SnapshotWriter {
         appender.stopCoalescing();
         var encoding = new BackgroundSnapshot(snapshot);
         inProgress = encoding;
-        dispatcher.executeLater(new EncodingTask(encoding));
+        appender.dispatcher.executeLater(new EncodingTask(encoding));
     }
 
     /** Writes the background snapshot if it is ready. */
@@ -284,7 +269,7 @@ final class SnapshotWriter {
         }
         inProgress = null;
         int laterBytes = done.changeBytes();
-        boolean fits = laterBytes <= journal.maxPayloadBytes(key) - result.length;
+        boolean fits = laterBytes <= appender.maxEntryBytes() - result.length;
         // The repeated changes may be obsolete, and would take up space until the next snapshot.
         if (result == FAILED || laterBytes > result.length / 2 || laterBytes > 0 && !fits) {
             forceInline = true;
@@ -297,15 +282,15 @@ final class SnapshotWriter {
     /** Skips an oversized snapshot, because the journal would reject it and the actor would fail. */
     private void write(byte[] snapshot) {
         count(Entry.Kind.SNAPSHOT, snapshot);
-        int max = journal.maxPayloadBytes(key);
+        int max = appender.maxEntryBytes();
         if (snapshot.length <= max) {
-            appender.append(key, Entry.Kind.SNAPSHOT, snapshot, Attachments.NONE);
+            appender.append(Entry.Kind.SNAPSHOT, snapshot, Attachments.NONE);
             return;
         }
         Log.LOG.warn(
                 "The state of {} takes {} bytes, but a journal entry is limited to {}. No snapshot can be written, so"
                         + " the journal grows with every change. Split the state across several actors",
-                key,
+                appender.key,
                 snapshot.length,
                 max);
     }

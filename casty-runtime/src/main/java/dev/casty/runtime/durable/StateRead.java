@@ -2,7 +2,6 @@ package dev.casty.runtime.durable;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
@@ -10,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 
 /** An asynchronous read of an actor's journal entries, which may start long before its result is needed. */
 final class StateRead {
-    private final String key;
+    private final JournalAppender appender;
     private final CompletableFuture<Stored> stored;
 
     /** Starts the read. */
-    StateRead(OpenJournal journal, String key) {
-        this.key = key;
-        stored = journal.readAsync(key);
+    StateRead(JournalAppender appender) {
+        this.appender = appender;
+        stored = appender.journal.readAsync(appender.key);
     }
 
     /** Runs a callback when the read succeeds or fails, on any thread and possibly immediately. */
@@ -24,7 +23,7 @@ final class StateRead {
         var unused = stored.whenComplete((any, failure) -> callback.run());
     }
 
-    Stored await(JournalAppender appender) {
+    Stored await() {
         if (!stored.isDone()) {
             appender.await(stored);
         }
@@ -40,7 +39,7 @@ final class StateRead {
         } else if (failure instanceof AmbiguousStateException ambiguous) {
             return ambiguous;
         }
-        var message = "the state of " + key + " can't be read: " + failure.getMessage();
+        var message = "the state of " + appender.key + " can't be read: " + failure.getMessage();
         return failure instanceof JournalUnavailableException
                 ? new JournalUnavailableException(message, failure)
                 : new JournalException(message, failure);

@@ -2,7 +2,6 @@ package dev.casty.runtime.durable;
 
 import dev.casty.StateException;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.storage.readmodel.ReadModels;
@@ -17,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * rejected an entry or another process has written one. Confined to the actor's thread.
  */
 public final class StateRecovery {
-    private final PersistentActor actor;
-    private final String key;
-    private final OpenJournal journal;
     private final JournalAppender appender;
     private final SnapshotWriter snapshots;
     private final LoadedState state;
@@ -39,9 +35,6 @@ public final class StateRecovery {
     private boolean isUnused;
 
     StateRecovery(
-            PersistentActor actor,
-            String key,
-            OpenJournal journal,
             JournalAppender appender,
             SnapshotWriter snapshots,
             LoadedState state,
@@ -49,9 +42,6 @@ public final class StateRecovery {
             DeferredEffects effects,
             @Nullable RequestLookups lookups,
             @Nullable TenureGuard tenure) {
-        this.actor = actor;
-        this.key = key;
-        this.journal = journal;
         this.appender = appender;
         this.snapshots = snapshots;
         this.state = state;
@@ -68,7 +58,7 @@ public final class StateRecovery {
         if (lookups != null) {
             lookups.reset();
         }
-        locks.whenUnlocked(key, () -> {
+        locks.whenUnlocked(appender.key, () -> {
             var started = startRead();
             pendingRead = started;
             started.whenDone(whenRead);
@@ -79,7 +69,7 @@ public final class StateRecovery {
         if (tenure != null) {
             tenure.beforeRead();
         }
-        return new StateRead(journal, key);
+        return new StateRead(appender);
     }
 
     /** Reads the state, unless a new instance can be restored from memory. */
@@ -120,15 +110,15 @@ public final class StateRecovery {
         snapshots.reset();
         // Entries appended before a failure must get their receipts before the journal is read.
         appender.await();
-        actor.writeRejected(settle());
+        appender.actor().writeRejected(settle());
         boolean isFirst = pendingRead != null;
         var started = pendingRead == null ? startRead() : pendingRead;
         pendingRead = null;
-        var stored = started.await(appender);
+        var stored = started.await();
         var read = state.decode(stored.entries());
         var previous = state.tracker();
         if (previous != null) {
-            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
+            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the appender.journal's
         }
         writer.resumeAfter(stored.entries());
         effects.invalidateRejected();
@@ -191,7 +181,7 @@ public final class StateRecovery {
 
     /** Whether the journal has no entry that another process has written. Blocks, and requires that no entry is in flight. */
     public boolean isAsStored() {
-        return new StateRead(journal, key).await(appender).sequence() == appender.lastAppended();
+        return new StateRead(appender).await().sequence() == appender.lastAppended();
     }
 
     /** Whether processes take turns at the journal. */
@@ -201,7 +191,7 @@ public final class StateRecovery {
 
     /** Whether another process is running on the same journal, as during a deployment. */
     public boolean hasOtherProcesses() {
-        var turns = ReadModels.tenureOf(journal);
+        var turns = ReadModels.tenureOf(appender.journal);
         return turns != null && turns.hasOthers();
     }
 

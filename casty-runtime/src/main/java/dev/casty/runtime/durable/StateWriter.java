@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.journal.Entry;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.fields.StateTracker;
@@ -18,22 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class StateWriter {
     private static final byte[] NOTHING = {};
 
-    private final PersistentActor actor;
-    private final String key;
-    private final OpenJournal journal;
     private final JournalAppender appender;
     private final SnapshotWriter snapshots;
     private boolean stored;
 
-    StateWriter(
-            PersistentActor actor,
-            String key,
-            OpenJournal journal,
-            JournalAppender appender,
-            SnapshotWriter snapshots) {
-        this.actor = actor;
-        this.key = key;
-        this.journal = journal;
+    StateWriter(JournalAppender appender, SnapshotWriter snapshots) {
         this.appender = appender;
         this.snapshots = snapshots;
     }
@@ -52,7 +40,7 @@ final class StateWriter {
      */
     void write(StateTracker<Object> state, Object instance, DeferredEffects effects, boolean avoidsCreation) {
         var pending = appender.pendingChanges();
-        var changes = state.changes(instance, actor.behaviors(), pending, avoidsCreation);
+        var changes = state.changes(instance, appender.actor().behaviors(), pending, avoidsCreation);
         if (changes == null) {
             if (avoidsCreation) {
                 writeAsTombstone(state);
@@ -98,7 +86,7 @@ final class StateWriter {
     /** Like {@link #writeSnapshot}, and also removes the old values from the parts and the SQL rows. */
     void erase(StateTracker<Object> state, @Nullable Object instance, Rewrite erasure) {
         if (instance != null) {
-            state.eraseUnknown(instance, actor.behaviors());
+            state.eraseUnknown(instance, appender.actor().behaviors());
         }
         // An earlier release of the class may have been queryable.
         rewrite(state, instance, () -> QueryableState.DELETED, () -> {
@@ -115,13 +103,15 @@ final class StateWriter {
             @Nullable Object instance,
             @Nullable Supplier<QueryableState> otherwise,
             Runnable beforeSnapshot) {
-        var changes = instance == null ? null : state.changes(instance, actor.behaviors(), null);
+        var changes = instance == null
+                ? null
+                : state.changes(instance, appender.actor().behaviors(), null);
         if (changes == null && !stored) {
             return;
         }
         state.parts().accept();
         if (changes != null && state.isDeleted()) {
-            state.parts().beginIncarnation(actor::encodeSpec);
+            state.parts().beginIncarnation(appender.actor()::encodeSpec);
         }
         beforeSnapshot.run();
         state.parts().accept();
@@ -136,12 +126,12 @@ final class StateWriter {
 
     /** Whether the next entry is the first, and the journal can only store the spec with a snapshot. */
     private boolean beginsWithSnapshot() {
-        return !stored && AdaptingJournal.needsSpecs(journal);
+        return !stored && AdaptingJournal.needsSpecs(appender.journal);
     }
 
     /** Replaces a tombstone by a snapshot, with which replicas also store the new incarnation's spec. */
     private void beginIncarnation(StateTracker<Object> state, Object instance, ChangeEntry first) {
-        state.parts().beginIncarnation(actor::encodeSpec);
+        state.parts().beginIncarnation(appender.actor()::encodeSpec);
         replace(state, state.snapshot(instance).get(), first.queryable());
     }
 
@@ -175,7 +165,7 @@ final class StateWriter {
         }
         stored = true;
         snapshots.onChange(payload);
-        appender.append(key, Entry.Kind.CHANGE, payload, takeAttachments(state));
+        appender.append(Entry.Kind.CHANGE, payload, takeAttachments(state));
         if (state.isDeleted() && snapshots.isDue()) {
             snapshots.take(state::tombstone, true);
         }
@@ -188,7 +178,7 @@ final class StateWriter {
         reportFeature(payload);
         snapshots.onChange(payload);
         var attached = Attachments.NONE.withWakeHeldUntil(state.parts().wakeHeldUntilMillis());
-        appender.append(key, Entry.Kind.CHANGE, payload, attached);
+        appender.append(Entry.Kind.CHANGE, payload, attached);
     }
 
     /** Replaces the state by its tombstone. */
@@ -209,7 +199,7 @@ final class StateWriter {
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
-        appender.replace(key, snapshot, queryable, takeAttachments(state), simple);
+        appender.replace(snapshot, queryable, takeAttachments(state), simple);
         announceWakeTime(state);
     }
 
@@ -221,14 +211,14 @@ final class StateWriter {
     private void reportFeature(byte[] payload) {
         var feature = FormatGuard.featureOf(payload);
         if (feature != null) {
-            actor.uses(feature);
+            appender.actor().uses(feature);
         }
     }
 
     private void announceWakeTime(StateTracker<Object> state) {
         var parts = state.partsIfAny();
         if (parts != null) {
-            actor.wakeAt(parts.wakeMillis(), journal);
+            appender.actor().wakeAt(parts.wakeMillis(), appender.journal);
         }
     }
 
@@ -240,7 +230,7 @@ final class StateWriter {
     private void append(ChangeEntry changes, Attachments attached, List<DeferredEffect> simple) {
         snapshots.onChange(changes.payload());
         stored = true;
-        appender.append(key, changes, attached, simple);
+        appender.append(changes, attached, simple);
     }
 
     /** Snapshots a small, fragmented state, so that reactivation takes one read and the index stays small. */
@@ -263,7 +253,7 @@ final class StateWriter {
 
     void delete(Attachments attached) {
         if (stored) {
-            appender.append(key, Entry.Kind.DELETION, NOTHING, attached);
+            appender.append(Entry.Kind.DELETION, NOTHING, attached);
             stored = false;
         }
     }

@@ -8,12 +8,10 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
-import dev.casty.runtime.actor.host.Watcher;
-import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
@@ -54,7 +52,6 @@ import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -434,6 +431,11 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
+    public ActorHost host() {
+        return host == null ? ActorHost.NONE : host;
+    }
+
+    @Override
     public Target targetOf(Cell cell) {
         if (cell.isClustered()) {
             return host == null ? cell : host.targetOf(cell);
@@ -452,13 +454,6 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
-    public void spawnClustered(String path, byte[] storedSpec) {
-        if (host != null) {
-            host.spawnStored(path, storedSpec);
-        }
-    }
-
-    @Override
     public @Nullable OpenJournal journal(String path) {
         return host == null ? journal : host.journal(path, journal);
     }
@@ -468,69 +463,6 @@ final class CellEnvironment implements Environment {
         return host == null
                 ? CompletableFuture.completedFuture(new Stored(0, List.of()))
                 : host.readForInspection(path);
-    }
-
-    @Override
-    public boolean isOwned(String name) {
-        return host != null && host.isOwned(name);
-    }
-
-    @Override
-    public void stateLost(Cell cell) {
-        if (host == null) {
-            throw new IllegalStateException(
-                    "only an actor on a cluster node can lose its state to another owner: " + cell.path());
-        }
-        host.ownershipLost(cell);
-    }
-
-    @Override
-    public void mayWaitForOtherNode() {
-        if (host != null) {
-            host.mayWaitForOtherNode();
-        }
-    }
-
-    @Override
-    public void release(Cell cell) {
-        Objects.requireNonNull(host, "host").release(cell);
-    }
-
-    @Override
-    public void uses(MarkedFeature feature) {
-        if (host != null) {
-            host.uses(feature);
-        }
-    }
-
-    @Override
-    public void enqueueInOrder(Cell receiver, Envelope element, boolean isReply) {
-        if (host == null) {
-            receiver.enqueue(element);
-        } else {
-            host.enqueueInOrder(receiver, isReply, () -> receiver.enqueue(element));
-        }
-    }
-
-    @Override
-    public void afterMessagesTo(Watcher watcher, Runnable notice) {
-        if (host == null) {
-            notice.run();
-        } else {
-            host.afterMessagesTo(watcher, notice);
-        }
-    }
-
-    @Override
-    public boolean hasLegacyPeers() {
-        return host != null && host.hasLegacyPeers();
-    }
-
-    @Override
-    public void leavesTombstone(Cell cell) {
-        if (host != null) {
-            host.leavesTombstone(cell);
-        }
     }
 
     @Override

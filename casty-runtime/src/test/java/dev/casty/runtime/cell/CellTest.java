@@ -570,7 +570,7 @@ class CellTest {
         return events.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    private final class TestEnvironment implements Environment {
+    private final class TestEnvironment extends StubEnvironment {
         private final SystemListeners listeners = new SystemListeners(time, List.of());
         private long numbers;
         private final EventBus bus = new EventBus("test", time, Runnable::run);
@@ -639,11 +639,6 @@ class CellTest {
         @Override
         public long nextNumber() {
             return ++numbers;
-        }
-
-        @Override
-        public void stateLost(Cell cell) {
-            throw new AssertionError("no state is lost here");
         }
 
         @Override

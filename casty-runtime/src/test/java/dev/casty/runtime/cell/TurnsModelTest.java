@@ -173,7 +173,7 @@ public class TurnsModelTest {
     }
 
     /** A minimal environment and dispatcher that only queues the submitted tasks. */
-    private static final class Turns implements Environment, Dispatcher {
+    private static final class Turns extends StubEnvironment implements Dispatcher {
         private final SystemListeners listeners = new SystemListeners(() -> 0, List.of());
         private final ConcurrentLinkedQueue<Task> tasks = new ConcurrentLinkedQueue<>();
 
@@ -284,11 +284,6 @@ public class TurnsModelTest {
         @Override
         public long nextNumber() {
             return 0;
-        }
-
-        @Override
-        public void stateLost(Cell cell) {
-            throw new AssertionError("no state is lost here");
         }
 
         @Override

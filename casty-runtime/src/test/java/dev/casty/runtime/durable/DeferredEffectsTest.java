@@ -18,9 +18,8 @@ class DeferredEffectsTest {
     private final List<String> world = new ArrayList<>();
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appends =
-            new JournalAppender(journal, new ManualDispatcher(), new SettleRequest(new StubActor()), null);
-    private final DeferredEffects effects =
-            new DeferredEffects("/cart", journal, appends, new SettleRequest(new StubActor()));
+            new JournalAppender(new StubActor(), "/cart", journal, new ManualDispatcher(), null);
+    private final DeferredEffects effects = new DeferredEffects(appends);
 
     @Test
     void aHandlersEffectsWaitForItsChange() {

@@ -26,7 +26,7 @@ class RequestLookupsTest {
     private final Map<String, RequestRow> table = new HashMap<>();
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appender =
-            new JournalAppender(journal, new ManualDispatcher(), new SettleRequest(new StubActor()), null);
+            new JournalAppender(new StubActor(), "/account", journal, new ManualDispatcher(), null);
     private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender);
 
     @BeforeEach
@@ -78,7 +78,7 @@ class RequestLookupsTest {
 
     private void commit(String id) {
         lookups.added(id);
-        appender.append("/account", Entry.Kind.CHANGE, new byte[] {1}, Attachments.NONE);
+        appender.append(Entry.Kind.CHANGE, new byte[] {1}, Attachments.NONE);
         table.put(id, new RequestRow("/account", id, "Pay", null, null, 0));
         journal.receipts.getLast().safe();
     }

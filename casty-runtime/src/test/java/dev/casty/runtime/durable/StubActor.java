@@ -4,6 +4,9 @@ import dev.casty.Behavior;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.durable.fields.InitialValues;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,4 +53,55 @@ final class StubActor implements PersistentActor {
 
     @Override
     public void writeRejected(@Nullable JournalException cause) {}
+
+    @Override
+    public String storedPath() {
+        return path();
+    }
+
+    @Override
+    public @Nullable StoredCopies storedCopies() {
+        return null;
+    }
+
+    @Override
+    public boolean rollsBackInPlace(Object instance) {
+        return false;
+    }
+
+    @Override
+    public boolean existsOnlyByState() {
+        return false;
+    }
+
+    @Override
+    public boolean hasVaryingValues(InitialValues<Object> values) {
+        return false;
+    }
+
+    @Override
+    public long retentionMillis() {
+        return 0;
+    }
+
+    @Override
+    public byte @Nullable [] encodeSpec() {
+        return null;
+    }
+
+    @Override
+    public TombstoneData beforeDeletion() {
+        return new TombstoneData(false, null);
+    }
+
+    @Override
+    public void uses(MarkedFeature feature) {}
+
+    @Override
+    public boolean hasLegacyPeers() {
+        return false;
+    }
+
+    @Override
+    public void beforeTombstone() {}
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The callbacks through which a {@link HostedSystem} consults the cluster node that contains it. */
-public interface SystemHost {
+public interface SystemHost extends ActorHost {
     /** Returns the system that actors see through their context. */
     ActorSystem system();
 
@@ -40,26 +40,11 @@ public interface SystemHost {
         return CompletableFuture.completedFuture(new Stored(0, List.of()));
     }
 
-    /** Whether this actor, even if stateless, may act only while its journal confirms this node's ownership. */
-    boolean isOwned(String path);
-
     /** Converts an exception to the form that a remote caller would get, for a local caller. Thread-safe. */
     AskException normalizeFailure(ActorEndpoint asked, AskException failure);
 
     /** Called on any thread for a due key in this node's journal that is the host's and not a local actor's. */
     void wake(String key);
-
-    /** Called on an actor's thread when another node has taken over its state. The actor idles until retired. */
-    void ownershipLost(HostedActor actor);
-
-    /** Called on the thread of a reactivated actor without an instance, when it is done and can be retired. */
-    void release(HostedActor actor);
-
-    /** Called on an actor's thread when it has added to the {@link HostedSystem#messageWaits}. Must be fast. */
-    void mayWaitForOtherNode();
-
-    /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
-    void leavesTombstone(HostedActor actor);
 
     /**
      * Returns a token that stays the same object while this node owns the actor at this path without interruption, even if
@@ -69,29 +54,7 @@ public interface SystemHost {
         return this;
     }
 
-    /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */
-    default void uses(MarkedFeature feature) {}
-
-    /**
-     * Runs a task that enqueues a notice or a reply, once the earlier messages that have reached this node are in the
-     * actor's mailbox. Thread-safe.
-     */
-    default void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {
-        enqueue.run();
-    }
-
-    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
-    default boolean hasLegacyPeers() {
-        return false;
-    }
-
     ShardedStates shardedStates();
-
-    /**
-     * Spawns the clustered actor with this path, or its top-level ancestor, unless its own state records its spec. A
-     * single process may have stored the spec only with a delivery to the actor. Returns immediately.
-     */
-    void spawnStored(String path, byte[] storedSpec);
 
     /** Returns the channel to {@link HostedSystem#answerAdmin}. */
     PeerChannel adminChannel();
@@ -105,9 +68,4 @@ public interface SystemHost {
 
     /** Whether an ask has failed because the receiver's node doesn't know the type of its message or its actor. */
     boolean isUnknownMessage(AskException failure);
-
-    /** Runs a task that notifies a watcher, once that can't overtake this node's messages to it. */
-    default void afterMessagesTo(Watcher watcher, Runnable notice) {
-        notice.run();
-    }
 }

@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How the handler of a message has ended. */
 public sealed interface Ending {
-    Ending ACKNOWLEDGED = new Replied(null);
-    Ending ANSWERED = new Answered();
-    Ending STASHED = new Stashed();
 
     /** The handler has returned without refusing, so what it has done takes effect. */
     sealed interface Returned extends Ending {}

@@ -12,6 +12,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
@@ -38,7 +39,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,20 +65,19 @@ public final class ActorEffects {
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
     private @Nullable Boolean reportedReminders;
 
-    private ActorEffects(EffectHost host, SystemEffects system) {
-        activation = new Activation(host, system, host.persistence().state().parts());
+    public ActorEffects(EffectHost host, Turn turn, SystemEffects system) {
+        activation = new Activation(host, turn, system);
         stashed = new StashedEffects(activation);
         saga = activation.isSaga() ? new SagaSession(activation, this::sender, this::repairs) : null;
     }
 
-    /** Returns the effects for the state that an actor has now. Earlier ones that belong to another state are closed. */
-    public static ActorEffects of(@Nullable ActorEffects earlier, Supplier<EffectHost> host, SystemEffects system) {
-        if (earlier != null && earlier.activation.isCurrent()) {
-            return earlier;
-        } else if (earlier != null) {
-            earlier.close(false);
+    /** Closes these effects if they belong to another state than the actor has now, and returns whether they do. */
+    public boolean closeIfOutdated() {
+        boolean isOutdated = !activation.isCurrent();
+        if (isOutdated) {
+            close(false);
         }
-        return new ActorEffects(host.get(), system);
+        return isOutdated;
     }
 
     /** Returns the number of pending deliveries. Other threads get an estimate. */
@@ -248,7 +247,7 @@ public final class ActorEffects {
     /** Makes the running handler end with an erasure. */
     public Erasure eraseAtEnd() {
         var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
-        activation.host.turn().eraseAtEnd(erasure);
+        activation.turn.eraseAtEnd(erasure);
         return erasure;
     }
 
@@ -507,7 +506,7 @@ public final class ActorEffects {
             sender = new OutboxSender(
                     activation,
                     stashed,
-                    () -> close(activation.host.persistence().ownership().lost() != null));
+                    () -> close(activation.persistence.ownership().lost() != null));
         }
         return sender;
     }

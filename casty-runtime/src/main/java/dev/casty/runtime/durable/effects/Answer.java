@@ -24,7 +24,7 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
     static Answer of(Request known, Activation activation) {
         var reply = known.reply();
         var codecs = activation.type().codecs();
-        var surroundings = activation.host.surroundings();
+        var surroundings = activation.surroundings();
         int number =
                 MessageCodecs.numberOfStored(activation.type(), known.message().type());
         return switch (reply.state()) {
@@ -51,7 +51,7 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
 
     StoredReply encode(boolean isCall, Fingerprint message, Activation activation) {
         var codecs = activation.type().codecs();
-        StoredReply.Encoder encoder = activation.host.persistence().state()::encode;
+        StoredReply.Encoder encoder = activation.persistence.state()::encode;
         if (failure != null) {
             var refusal = StoredReply.refused(failure, codecs, encoder);
             return isCall ? refusal.withNameInSignature() : refusal;

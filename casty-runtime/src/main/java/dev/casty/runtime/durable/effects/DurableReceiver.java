@@ -47,8 +47,7 @@ final class DurableReceiver {
             activation.writeRefusal(givenUp(delivered));
         } else if (stashed.isEarly(delivered, last)) {
             delivered.rejectAsEarly();
-        } else if (delivered.delivery().isToExisting()
-                && !activation.host.persistence().exists()) {
+        } else if (delivered.delivery().isToExisting() && !activation.persistence.exists()) {
             // After earlier changes, because a deletion that isn't durable yet may still be undone.
             activation.whenDurable(HeldReply.failure(
                     delivered, OutcomeCodec.missing(activation.path + ", and deliverToExisting doesn't create it")));

@@ -31,7 +31,7 @@ public final class EventEmitter {
         this.activation = activation;
         type = Objects.requireNonNull(activation.type().events(), "events");
         log = activation.parts.events();
-        copies = activation.host.storedCopies();
+        copies = activation.persistence.storedCopies();
         backlogTrim = new ActivationTimer(activation, this::trimBacklog);
     }
 
@@ -75,7 +75,7 @@ public final class EventEmitter {
 
     /** Whether the storage has a format that is refused by the releases that expect all events in the state. */
     private boolean excludesEarlierReleases() {
-        var requests = activation.host.persistence().lookups();
+        var requests = activation.persistence.lookups();
         return requests != null && requests.isEnabled();
     }
 
@@ -99,8 +99,7 @@ public final class EventEmitter {
         byte[] bytes;
         try {
             bytes = activation
-                    .host
-                    .persistence()
+                    .persistence
                     .state()
                     .encode(out -> codecs.message(number).write(out, event));
         } catch (CodecException e) {

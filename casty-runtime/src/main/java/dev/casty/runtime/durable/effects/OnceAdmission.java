@@ -119,7 +119,7 @@ final class OnceAdmission {
                                     + " send the request with once(id) if it is still needed")
                     .text();
             var cause = skipped.causeOf(request.tag.number())
-                    .map(each -> each.exception(activation.type().codecs(), activation.host.surroundings()))
+                    .map(each -> each.exception(activation.type().codecs(), activation.surroundings()))
                     .orElse(null);
             activation.whenDurable(
                     request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.NO_REPLY, text, cause)));
@@ -159,10 +159,8 @@ final class OnceAdmission {
     /** Records a number of a source whose handler has thrown. */
     void failed(RequestMessage request, Throwable cause) {
         if (request.tag.kind() == RequestTag.Kind.SOURCE) {
-            var refusal = StoredReply.refused(
-                    cause,
-                    activation.type().codecs(),
-                    activation.host.persistence().state()::encode);
+            var refusal =
+                    StoredReply.refused(cause, activation.type().codecs(), activation.persistence.state()::encode);
             new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number(), refusal);
             activation.writeRefusal(null); // gives no state to a keyed actor that has none
         }

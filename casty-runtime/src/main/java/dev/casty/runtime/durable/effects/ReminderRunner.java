@@ -224,7 +224,7 @@ final class ReminderRunner {
 
         @Override
         protected Object decode() {
-            var message = reminder.message().decode(activation.type(), activation.host.surroundings());
+            var message = reminder.message().decode(activation.type(), activation.surroundings());
             return activation.host.observe(MessageInfo.Kind.TIMER, message);
         }
 

@@ -82,7 +82,7 @@ final class RequestExpiry {
     private void warn(String problem) {
         var type = activation.type();
         if (activation.system.mayWarnOfRetention(type.actorClass())) {
-            var remedy = activation.host.persistence().lookups() == null
+            var remedy = activation.persistence.lookups() == null
                     ? "Increase the count of @RequestRetention"
                     : "With PostgreSQL table version 4, a class whose @RequestRetention has no count has no such limit";
             activation.system.events().warn(type.actorClass(), activation.path + " " + problem + ". " + remedy);
@@ -111,7 +111,7 @@ final class RequestExpiry {
 
     int maxUnexpiredIds() {
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_ID;
-        long bySnapshot = activation.host.persistence().maxEntryBytes() / SNAPSHOT_BYTES_PER_ID;
+        long bySnapshot = activation.persistence.maxEntryBytes() / SNAPSHOT_BYTES_PER_ID;
         return Math.clamp(Math.min(byHeap, bySnapshot), DEFAULT_COUNT, MAX_UNEXPIRED_IDS);
     }
 
@@ -174,7 +174,7 @@ final class RequestExpiry {
         boolean isStale =
                 table.hasStaleReplies() && table.staleSinceMillis() + graceMillis() <= activation.wallMillis();
         if (isStale) {
-            activation.host.turn().snapshotAtEnd();
+            activation.turn.snapshotAtEnd();
         }
         if (hasExpired || isStale) {
             activation.write();

@@ -28,7 +28,7 @@ final class RequestIds {
 
     RequestIds(Activation activation) {
         this.activation = activation;
-        lookups = activation.host.persistence().lookups();
+        lookups = activation.persistence.lookups();
     }
 
     /** Whether new ids go into the table. */
@@ -62,8 +62,7 @@ final class RequestIds {
         if (lookups == null || request.reply().isPending() || !request.prefix().equals(RequestTable.ID) || !areRows()) {
             return false;
         }
-        var row = RequestRows.toRow(
-                lookups.storedPath(), request, activation.host.persistence().state()::encode);
+        var row = RequestRows.toRow(lookups.storedPath(), request, activation.persistence.state()::encode);
         activation.parts.requests().moveToRow(request);
         activation.parts.requestRows().add(row);
         lookups.added(row.id());

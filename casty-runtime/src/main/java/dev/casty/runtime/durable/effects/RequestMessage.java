@@ -152,10 +152,7 @@ public final class RequestMessage extends ReceivedEffect {
                     + ": " + CallReplies.MAX_PENDING + " calls are already waiting for theirs");
         }
         // A simulation repeats its random numbers after a restart, so the journal position is mixed in.
-        stamp = (activation.system.random().nextLong()
-                                + activation.host.persistence().lastChange())
-                        << 2
-                | flag;
+        stamp = (activation.system.random().nextLong() + activation.persistence.lastChange()) << 2 | flag;
         var handle = new StoredReplyTo(key, stamp, receiver::answerFromAnyThread);
         receiver.handedOut(handle);
         return handle;
@@ -220,14 +217,13 @@ public final class RequestMessage extends ReceivedEffect {
 
     @Override
     public void complete(Receiver actor, Ending ending) {
-        boolean abortsTransaction =
-                ending instanceof Ending.Unanswered && activation.host.turn().isInTransaction();
+        boolean abortsTransaction = ending instanceof Ending.Unanswered && activation.turn.isInTransaction();
         if (abortsTransaction) {
             ask.complete(actor, ending);
         } else if (!(ending instanceof Ending.Stashed || ending instanceof Ending.Unhandled)) {
             answer = answer == null && stamp == 0 ? answerFor(ending) : answer;
             if (answer != null && answer.failure() != null) {
-                activation.host.turn().recordsRefusal();
+                activation.turn.recordsRefusal();
             }
             store(answer);
         }
@@ -288,8 +284,7 @@ public final class RequestMessage extends ReceivedEffect {
         if (failure != null && !activation.test(() -> storeFailure(failure))) {
             // Whether a handler fails depends on the state, so the failure waits for earlier changes like a reply.
             activation.whenDurable(HeldReply.failure(ask, failureOf(actor, failure)));
-        } else if (tag.kind() == RequestTag.Kind.SOURCE
-                && activation.host.persistence().isTombstone()) {
+        } else if (tag.kind() == RequestTag.Kind.SOURCE && activation.persistence.isTombstone()) {
             activation.run(() -> {
                 receiver.deleted(); // the request was refused, so its mark must expire
                 activation.write();

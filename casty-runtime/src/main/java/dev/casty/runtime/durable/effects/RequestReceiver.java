@@ -159,7 +159,7 @@ final class RequestReceiver {
                 ask.message(),
                 activation.type().codecs(),
                 numberOf(ask.message()),
-                activation.host.persistence().state()::encode);
+                activation.persistence.state()::encode);
         return new RequestMessage(this, activation, ask, key, fingerprint);
     }
 
@@ -203,8 +203,7 @@ final class RequestReceiver {
     }
 
     private boolean withdraw(RequestMessage request, DeliveredMessage call) {
-        if (activation.host.status() == EffectHost.Status.DORMANT
-                && !activation.host.persistence().isStored()) {
+        if (activation.host.status() == EffectHost.Status.DORMANT && !activation.persistence.isStored()) {
             call.rejectAsAbandoned(); // bookkeeping must not create a state
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());

@@ -2,12 +2,15 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
+import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Reminder;
@@ -42,6 +45,8 @@ public final class Activation {
     private static final long MIN_RETRY_MILLIS = 5_000;
 
     public final EffectHost host;
+    public final Turn turn;
+    public final Persistence persistence;
     public final SystemEffects system;
     public final StateParts parts;
     public final FailureTracker failures;
@@ -69,12 +74,14 @@ public final class Activation {
     /** The effects that wait for the entry with which the running task ends; null if it has asked for none. */
     private @Nullable List<DeferredEffect> afterEntry;
 
-    public Activation(EffectHost host, SystemEffects system, StateParts parts) {
+    public Activation(EffectHost host, Turn turn, SystemEffects system) {
         this.host = host;
+        this.turn = turn;
         this.system = system;
-        this.parts = parts;
+        persistence = turn.persistence();
+        parts = persistence.state().parts();
         path = host.self().path();
-        generation = host.persistence().ownership().generation();
+        generation = persistence.ownership().generation();
 
         bookkeeping = new Bookkeeping(this);
         inbox = new Inbox(this);
@@ -93,7 +100,7 @@ public final class Activation {
      * process may have completed a delivery whose attempt is still on its way here.
      */
     public long generation() {
-        return host.persistence().recovery().tenureOr(generation);
+        return persistence.recovery().tenureOr(generation);
     }
 
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */
@@ -102,7 +109,11 @@ public final class Activation {
     }
 
     public ActorType<?, ?> type() {
-        return host.plan().type();
+        return turn.actor().actorType();
+    }
+
+    public Surroundings surroundings() {
+        return turn.actor().surroundings();
     }
 
     public boolean isSaga() {
@@ -128,7 +139,7 @@ public final class Activation {
 
     /** Whether effects may still be carried out: the activation is open, and the journal has rejected no entry. */
     public boolean isCurrent() {
-        return !isClosed && host.persistence().state().partsIfAny() == parts;
+        return !isClosed && persistence.state().partsIfAny() == parts;
     }
 
     /** Whether the actor has an instance that can handle a message now. */
@@ -205,7 +216,7 @@ public final class Activation {
             compaction = compaction == null ? new RelayCompaction(this) : compaction;
             compaction.beforeCommit();
         }
-        if (host.persistence().effects().isHolding()) {
+        if (persistence.effects().isHolding()) {
             effects.forEach(this::hold);
         } else {
             host.commit(effects);
@@ -217,7 +228,7 @@ public final class Activation {
 
     /** Adds an effect to the running handler's change. */
     public void hold(DeferredEffect effect) {
-        host.persistence().effects().hold(effect);
+        persistence.effects().hold(effect);
     }
 
     /** Makes the running task end with an entry. */
@@ -243,14 +254,14 @@ public final class Activation {
 
     /** Like {@link #write}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
     public void writeRefusal(@Nullable DeferredEffect then) {
-        host.turn().recordsRefusal();
+        turn.recordsRefusal();
         write(then);
     }
 
     /** Releases an effect when all changes so far are durable, without asking for an entry. */
     public void whenDurable(DeferredEffect effect) {
         if (afterEntry == null) {
-            host.turn().actor().afterCommit(effect);
+            turn.actor().afterCommit(effect);
         } else {
             afterEntry.add(effect);
         }
@@ -269,16 +280,18 @@ public final class Activation {
 
     /** A simulation repeats its random numbers after a restart, so the journal position and the time are mixed in. */
     public long newId() {
-        return system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+        return system.random().nextLong() + (persistence.lastChange() + wallMillis()) * SPREAD;
     }
 
     public DeliverySequence openSequence(GeneratedRef receiver, byte @Nullable [] storedSpec) {
         long id = newId();
-        var address = host.persistence()
-                .state()
-                .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, receiver));
+        var address = encodeAddress(receiver);
         storeSpec();
         return parts.outbox().open(id, address, storedSpec);
+    }
+
+    public byte[] encodeAddress(GeneratedRef actor) {
+        return persistence.state().encode(out -> Addresses.of(surroundings()).packAnyActor(out, actor));
     }
 
     // ---- messages
@@ -296,7 +309,7 @@ public final class Activation {
         }
         var codecs = receiver.codecs();
         var codec = codecs.message(number);
-        var bytes = host.persistence().state().encode(out -> codec.write(out, message));
+        var bytes = persistence.state().encode(out -> codec.write(out, message));
         return StoredMessage.of(message, codecs, number, bytes);
     }
 
@@ -338,7 +351,7 @@ public final class Activation {
     public void reportRefused(Object message, Throwable cause) {
         var reason = "its handler refused it: " + Descriptions.describe(cause);
         system.events().publishRefusedEffect(new SystemEvent.DeadLetter(path, message, reason), type().actorClass());
-        host.turn().recordsRefusal();
+        turn.recordsRefusal();
     }
 
     /** Returns the effect that reports a dead letter. */

@@ -68,7 +68,7 @@ public final class Bookkeeping {
         if (!isFlushing) {
             quietFromNanos = activation.nanoTime() + QUIET_NANOS;
         }
-        if (waiting != null && activation.host.persistence().effects().isHolding() && !hasUnwritten()) {
+        if (waiting != null && activation.persistence.effects().isHolding() && !hasUnwritten()) {
             activation.hold(waiting);
             waiting = null;
         }
@@ -117,10 +117,10 @@ public final class Bookkeeping {
         if (!isCurrent) {
             var cause = new JournalException("the state of " + activation.path + " has to be read again");
             batch.refuse("its change could not be written", cause);
-        } else if (activation.host.persistence().effects().isHolding()) {
+        } else if (activation.persistence.effects().isHolding()) {
             activation.hold(batch);
         } else {
-            activation.host.turn().commit(null, List.of(batch));
+            activation.turn.commit(null, List.of(batch));
         }
     }
 

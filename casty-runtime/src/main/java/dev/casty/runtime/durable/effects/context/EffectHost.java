@@ -1,12 +1,8 @@
 package dev.casty.runtime.durable.effects.context;
 
-import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
@@ -38,22 +34,12 @@ public interface EffectHost {
 
     ActorPlan plan();
 
-    Persistence persistence();
-
-    Turn turn();
-
     /** Returns null if the actor has no instance now. */
     @Nullable
     Object instance();
 
-    /** Returns null if the journal stores nothing but states. */
-    @Nullable
-    StoredCopies storedCopies();
-
     /** Has the relay of the transactional outbox erase its dead letters for this actor. The result lists any problem. */
     CompletableFuture<List<String>> eraseInOutbox();
-
-    Surroundings surroundings();
 
     /** See {@link dev.casty.runtime.durable.layout.StoredPaths}. */
     String storedPath(String path);

@@ -25,16 +25,16 @@ final class RelayCompaction {
 
     /** Called before each commit of bookkeeping, which every finished delivery eventually causes. */
     void beforeCommit() {
-        var persistence = activation.host.persistence();
+        var persistence = activation.persistence;
         if (persistence.storedBytes() <= MAX_IMMEDIATE_BYTES) {
-            activation.host.turn().snapshotAtEnd();
+            activation.turn.snapshotAtEnd();
         } else {
             timer.setWithin(MIN_DELAY_NANOS + NANOS_PER_BYTE * persistence.storedBytes());
         }
     }
 
     private void compact() {
-        activation.host.turn().snapshotAtEnd();
+        activation.turn.snapshotAtEnd();
         activation.host.commit(List.of());
     }
 }

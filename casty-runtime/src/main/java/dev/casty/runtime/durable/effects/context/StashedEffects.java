@@ -114,7 +114,7 @@ public final class StashedEffects {
 
     private Object decodedOrName(Item item) {
         try {
-            return item.message().decode(activation.type(), activation.host.surroundings());
+            return item.message().decode(activation.type(), activation.surroundings());
         } catch (RuntimeException undecodable) {
             return item.message().type();
         }
@@ -153,7 +153,7 @@ public final class StashedEffects {
 
         @Override
         protected Object decode() {
-            var message = item.message().decode(activation.type(), activation.host.surroundings());
+            var message = item.message().decode(activation.type(), activation.surroundings());
             return activation.host.observe(MessageInfo.Kind.MESSAGE, message);
         }
 

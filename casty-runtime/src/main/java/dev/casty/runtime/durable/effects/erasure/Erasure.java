@@ -48,24 +48,24 @@ public final class Erasure implements Rewrite {
     public Erasure(Activation activation, Runnable eraseSaga) {
         this.activation = activation;
         this.eraseSaga = eraseSaga;
-        messages = new ErasedMessages(activation.path, activation.host.surroundings());
+        messages = new ErasedMessages(activation.path, activation.surroundings());
     }
 
     @Override
     public void prepare() {
         eraseSaga.run();
-        hasFoundData = activation.host.persistence().isStored();
+        hasFoundData = activation.persistence.isStored();
         if (activation.parts.hasEvents()) {
             lastOldEvent = activation.parts.events().window().end();
             activation.parts.events().rewriteAdded(event -> messages.event(event, activation.type()));
         }
-        var copies = activation.host.storedCopies();
+        var copies = activation.persistence.storedCopies();
         if (copies != null) {
             eraseCopies(copies);
         }
-        var lookups = activation.host.persistence().lookups();
+        var lookups = activation.persistence.lookups();
         if (lookups != null && lookups.isEnabled()) {
-            activation.host.persistence().awaitWrites();
+            activation.persistence.awaitWrites();
             lookups.erase();
         }
     }
@@ -87,7 +87,7 @@ public final class Erasure implements Rewrite {
         var log = copies.log();
         if (log != null) {
             if (activation.type().events() != null) {
-                activation.host.persistence().awaitWrites();
+                activation.persistence.awaitWrites();
             }
             eraseLogged(log);
         }
@@ -153,9 +153,8 @@ public final class Erasure implements Rewrite {
                 && activation.type().key() == null) {
             activation.storeSpec();
         }
-        var originals = parts.isDeleted()
-                ? List.of()
-                : activation.host.persistence().state().originalFields();
+        var originals =
+                parts.isDeleted() ? List.of() : activation.persistence.state().originalFields();
         if (!originals.isEmpty()) {
             problems.add("the fields " + originals + " keep original values that the @Revert method can't restore. If"
                     + " those are personal data, mark them @Sensitive in the migration's old record, and erase again");
@@ -166,7 +165,7 @@ public final class Erasure implements Rewrite {
     private void reportKept(int deadLetters) {
         var fields = activation.parts.isDeleted()
                 ? List.of()
-                : activation.host.persistence().state().unknownFields();
+                : activation.persistence.state().unknownFields();
         if (deadLetters > 0) {
             LoggerFactory.getLogger(Erasure.class)
                     .warn(
@@ -193,7 +192,7 @@ public final class Erasure implements Rewrite {
         if (pending.isDue()) {
             new Erasure(activation, () -> {}).eraseDeadLetters(pending::includes);
             pending.advance();
-            activation.host.turn().snapshotAtEnd();
+            activation.turn.snapshotAtEnd();
             activation.write();
         }
     }
@@ -213,7 +212,7 @@ public final class Erasure implements Rewrite {
                 erasure.eraseDeadLetters(sequence, any -> true);
                 sequence.rewriteLastConfirmed(each -> erasure.messages.deadLetter(each, receiver.actorType()));
                 sequence.pending().forEach(each -> pending.add(each.message()));
-                relay.host.turn().snapshotAtEnd();
+                relay.turn.snapshotAtEnd();
             }
         }
         pending.removeIf(each -> !SensitiveComponents.areIn(each.bytes(), each.signature()));

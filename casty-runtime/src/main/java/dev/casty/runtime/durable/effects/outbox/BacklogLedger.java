@@ -120,7 +120,7 @@ final class BacklogLedger implements DeliveryBacklog {
     }
 
     private Receiver receiverOf(DeliverySequence sequence) {
-        var surroundings = activation.host.surroundings();
+        var surroundings = activation.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
             var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));

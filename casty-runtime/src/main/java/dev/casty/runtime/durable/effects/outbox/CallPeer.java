@@ -27,7 +27,7 @@ public record CallPeer(Activation activation, ActorEndpoint endpoint, ActorType<
      * @throws dev.casty.codec.CodecException if this program can't resolve it
      */
     public static CallPeer at(byte[] address, Activation activation) {
-        var surroundings = activation.host.surroundings();
+        var surroundings = activation.surroundings();
         var in = new Unpacker(Unpooled.wrappedBuffer(address), surroundings);
         var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(in));
         return new CallPeer(activation, (ActorEndpoint) ref.target(), ref.actorType());

@@ -19,7 +19,6 @@ import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.spi.Addresses;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashSet;
@@ -190,7 +189,7 @@ public final class CallSender {
 
     /** A child depends on its parent. A clustered state that has no single owner may be out of reach, or outdated. */
     private boolean canBeReactivated() {
-        var persistence = activation.host.persistence();
+        var persistence = activation.persistence;
         return activation.path.indexOf('/') == activation.path.lastIndexOf('/')
                 && ((ActorEndpoint) activation.host.self().target()).hasLastingPath()
                 && persistence.wakesActors()
@@ -198,11 +197,7 @@ public final class CallSender {
     }
 
     private String encodeAddress() {
-        var host = activation.host;
-        return Base64.getEncoder()
-                .encodeToString(host.persistence()
-                        .state()
-                        .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, host.self())));
+        return Base64.getEncoder().encodeToString(activation.encodeAddress(activation.host.self()));
     }
 
     /**

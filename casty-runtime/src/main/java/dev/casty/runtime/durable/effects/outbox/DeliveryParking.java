@@ -48,13 +48,13 @@ final class DeliveryParking {
     @Nullable
     ParkingOffer offerFor(PendingDelivery delivery) {
         return isPossible() && !activation.parts.isDeleted()
-                ? new ParkingOffer(activation.host.persistence().storedBytes(), delivery.entry.ticket())
+                ? new ParkingOffer(activation.persistence.storedBytes(), delivery.entry.ticket())
                 : null;
     }
 
     private boolean isPossible() {
         return activation.type().key() != null
-                && activation.host.persistence().wakesActors()
+                && activation.persistence.wakesActors()
                 && destinations.size() <= MAX_DESTINATIONS;
     }
 

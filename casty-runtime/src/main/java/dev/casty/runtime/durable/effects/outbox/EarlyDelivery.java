@@ -101,7 +101,7 @@ final class EarlyDelivery extends InboxItem {
                 delivery,
                 cause instanceof UnhandledMessageException
                         ? cause
-                        : activation.host.turn().actor().failureFor(cause).toException());
+                        : activation.turn.actor().failureFor(cause).toException());
     }
 
     @Override

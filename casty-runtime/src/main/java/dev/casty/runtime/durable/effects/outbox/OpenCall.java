@@ -255,10 +255,7 @@ final class OpenCall {
         var refusal = status.refusal();
         return refusal == null
                 ? StoredReply.refused(status.text())
-                : StoredReply.refused(
-                                refusal,
-                                receiverType().codecs(),
-                                activation.host.persistence().state()::encode)
+                : StoredReply.refused(refusal, receiverType().codecs(), activation.persistence.state()::encode)
                         .withReason(status.text());
     }
 
@@ -267,11 +264,7 @@ final class OpenCall {
             var receiver = receiverType();
             int number =
                     MessageCodecs.numberOfStored(receiver, stored().message().type());
-            return StoredReply.done(
-                    reply,
-                    receiver.codecs(),
-                    number,
-                    activation.host.persistence().state()::encode);
+            return StoredReply.done(reply, receiver.codecs(), number, activation.persistence.state()::encode);
         } catch (RuntimeException e) { // from a codec
             var event = new SystemEvent.HookFailed(activation.path, "storing the reply to a call", e);
             activation.system.events().publish(event, activation.type().actorClass());
@@ -293,7 +286,7 @@ final class OpenCall {
         boolean isPolling = polls;
         try {
             var receiver = receiver();
-            var message = call.message().decode(receiver.type(), activation.host.surroundings());
+            var message = call.message().decode(receiver.type(), activation.surroundings());
             var tag = isPolling
                     ? RequestTag.INQUIRY
                     : new RequestTag(RequestTag.Kind.INQUIRY, sender.nameFor(receiver.endpoint()), 0);

@@ -53,7 +53,7 @@ public final class OutboxRecovery {
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
     public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, Activation activation) {
-        var surroundings = activation.host.surroundings();
+        var surroundings = activation.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
             return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));

@@ -242,7 +242,7 @@ public final class OutboxSender {
     private Object contentOf(Destination destination, PendingDelivery delivery) {
         var content = delivery.content;
         if (content == null) {
-            var message = delivery.entry.message().decode(destination.type, activation.host.surroundings());
+            var message = delivery.entry.message().decode(destination.type, activation.surroundings());
             content = receivers.observe(destination.receiver, message);
             delivery.content = content;
         }

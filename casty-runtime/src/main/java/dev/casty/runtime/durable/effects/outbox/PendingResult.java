@@ -63,7 +63,7 @@ final class PendingResult extends InboxItem {
     @Override
     protected Object decode() {
         var type = call.receiverType();
-        var sent = call.stored().message().decode(type, activation.host.surroundings());
+        var sent = call.stored().message().decode(type, activation.surroundings());
         var outcome = call.stored().reply();
         int number = type.messages().indexOf(sent.getClass());
         boolean isWithdrawn = outcome.state() == StoredReply.State.NO_REPLY
@@ -71,7 +71,7 @@ final class PendingResult extends InboxItem {
                 && OutcomeCodec.isWithdrawn(outcome.reason());
         Result<?> result = switch (outcome.state()) {
             case DONE ->
-                new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.host.surroundings()));
+                new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.surroundings()));
             case REFUSED ->
                 new SagaNotes(activation.parts).isDoubted(call.id)
                         ? new Result.Unknown<>()
@@ -80,7 +80,7 @@ final class PendingResult extends InboxItem {
                 isWithdrawn ? new Result.Refused<>(OutcomeCodec.WITHDRAWN) : new Result.Unknown<>();
         };
         var refusal = outcome.state() == StoredReply.State.REFUSED
-                ? outcome.knownException(type.codecs(), activation.host.surroundings())
+                ? outcome.knownException(type.codecs(), activation.surroundings())
                 : null;
         var message = new CallResult(
                 type.standsFor().actorClass(),

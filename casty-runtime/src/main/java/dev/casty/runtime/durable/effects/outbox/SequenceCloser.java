@@ -170,7 +170,7 @@ final class SequenceCloser {
         private @Nullable Object carrier() {
             var last = sequence.lastConfirmed();
             try {
-                return last == null ? null : last.message().decode(destination.type, activation.host.surroundings());
+                return last == null ? null : last.message().decode(destination.type, activation.surroundings());
             } catch (RuntimeException undecodable) {
                 return null;
             }

@@ -26,7 +26,7 @@ record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) 
         var stored = new StoredMessage(early.type(), early.signature(), early.encodedMessage());
         Object content;
         try {
-            content = stored.decode(activation.type(), activation.host.surroundings());
+            content = stored.decode(activation.type(), activation.surroundings());
         } catch (RuntimeException undecodable) {
             content = stored.type();
         }

@@ -96,7 +96,7 @@ final class SagaDriver<R extends @Nullable Object> {
         var required = machine().beforeAttempt();
         if (!required.equals(state()) && !state.step().equals(session.unattempted)) {
             store(required);
-            session.activation.host.turn().checkpoint();
+            session.activation.turn.checkpoint();
         }
         session.unattempted = "";
         session.attempted = state.step();
@@ -110,10 +110,8 @@ final class SagaDriver<R extends @Nullable Object> {
         var required = machine().beforeTransaction();
         var ledger = SagaLedger.write(required, progress());
         if (!required.equals(state()) && !Arrays.equals(ledger, session.notes.ledger())) {
-            session.activation
-                    .host
-                    .persistence()
-                    .writeAhead(parts -> new SagaNotes(parts).setUnsafeLedgerDespiteFailure(ledger));
+            session.activation.persistence.writeAhead(
+                    parts -> new SagaNotes(parts).setUnsafeLedgerDespiteFailure(ledger));
         }
     }
 
@@ -283,7 +281,7 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     private void repeatCalls() {
-        var surroundings = session.activation.host.surroundings();
+        var surroundings = session.activation.surroundings();
         var refused = session.notes.refusedCalls();
         session.notes.clearRefusedCalls();
         for (var each : refused) {

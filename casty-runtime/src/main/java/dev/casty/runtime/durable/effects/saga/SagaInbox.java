@@ -48,7 +48,7 @@ record SagaInbox(
             return;
         }
         session.deadLetters.keep(message, BEFORE_START + ", and is handled if that follows within its retention time");
-        session.activation.host.turn().recordsRefusal();
+        session.activation.turn.recordsRefusal();
     }
 
     /** Has the messages handled that were waiting for the start, unless they may be late ones for an earlier run. */
@@ -60,7 +60,7 @@ record SagaInbox(
         for (var dead : session.deadLetters.find(BEFORE_START)) {
             if (session.deadLetters.isRecent(dead)) {
                 try {
-                    driver.trigger(dead.entry().message().decode(activation.type(), activation.host.surroundings()));
+                    driver.trigger(dead.entry().message().decode(activation.type(), activation.surroundings()));
                     session.deadLetters.dropAfterCommit(dead);
                 } catch (RuntimeException undecodable) {
                     // It stays a dead letter.
@@ -118,7 +118,7 @@ record SagaInbox(
             context.refuse(refusal);
         } else {
             session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
-            session.activation.host.turn().recordsRefusal();
+            session.activation.turn.recordsRefusal();
         }
     }
 
@@ -146,7 +146,7 @@ record SagaInbox(
         }
         var activation = session.activation;
         var refusal = receive(new StoredMessage(early.type(), early.signature(), early.encodedMessage())
-                .decode(activation.type(), activation.host.surroundings()));
+                .decode(activation.type(), activation.surroundings()));
         if (refusal != null) {
             forget(step);
             session.deadLetters.keep(early, "the step " + step + " has refused it: " + Descriptions.describe(refusal));

@@ -54,7 +54,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 session,
                 driver,
                 methods,
-                session.activation.host.turn().actor().input().way());
+                session.activation.turn.actor().input().way());
     }
 
     private boolean isStarted() {
@@ -71,7 +71,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 message,
                 type.codecs(),
                 type.messages().indexOf(message.getClass()),
-                activation.host.persistence().state()::encode);
+                activation.persistence.state()::encode);
         if (isStarted()) {
             var origin = driver.progress().origin();
             if (!print.differsFrom(new Fingerprint("", origin.signature(), origin.hash()))) {
@@ -319,7 +319,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     @Override
     public void answered(Result<?> result) throws Exception {
         var message = (CallResult)
-                Objects.requireNonNull(session.activation.host.turn().actor().current(), "message");
+                Objects.requireNonNull(session.activation.turn.actor().current(), "message");
         if (isStarted()) {
             steps.answered(message);
         } else {

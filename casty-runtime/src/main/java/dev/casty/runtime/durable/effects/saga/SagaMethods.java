@@ -116,7 +116,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         if (refusal == null || !returned.isThrown()) {
             return returned;
         }
-        session.activation.host.turn().rollBack(refusal);
+        session.activation.turn.rollBack(refusal);
         return new Returned(0, refusal, true, returned.isAbort());
     }
 

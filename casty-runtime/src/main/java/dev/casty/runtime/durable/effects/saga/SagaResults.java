@@ -51,7 +51,7 @@ record SagaResults<R extends @Nullable Object>(SagaActor<R> saga, SagaSession se
         session.notes.setRefusal(StoredReply.refused(
                 Refusals.mark(activation.type(), refusal, activation.system.events()),
                 activation.type().codecs(),
-                activation.host.persistence().state()::encode));
+                activation.persistence.state()::encode));
     }
 
     private void reply(ReplyTo<R> waiter) throws Exception {
@@ -66,8 +66,7 @@ record SagaResults<R extends @Nullable Object>(SagaActor<R> saga, SagaSession se
         var failure = new SagaFailedException(status().reason());
         var stored = session.notes.refusal();
         var activation = session.activation;
-        var refusal =
-                stored == null ? null : stored.exception(activation.type().codecs(), activation.host.surroundings());
+        var refusal = stored == null ? null : stored.exception(activation.type().codecs(), activation.surroundings());
         return refusal instanceof DeclaredRefusal ? refusal : failure.initCause(refusal);
     }
 

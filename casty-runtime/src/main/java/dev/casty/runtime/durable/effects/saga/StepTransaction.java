@@ -101,7 +101,7 @@ final class StepTransaction implements TransactionObserver {
 
     @Override
     public long generation() {
-        return activation.host.persistence().ownership().generation();
+        return activation.persistence.ownership().generation();
     }
 
     @Override
