@@ -787,6 +787,7 @@ public final class Cell extends ScheduledCell
 
     /** A cell also equals a {@link PathTarget} for its path. */
     @Override
+    @SuppressWarnings("EqualsIncompatibleType") // the path decides, so that the relation is symmetric
     public boolean equals(@Nullable Object other) {
         return this == other || other instanceof HostedPath stored && stored.equals(this);
     }

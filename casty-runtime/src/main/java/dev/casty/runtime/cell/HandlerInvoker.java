@@ -31,7 +31,6 @@ import dev.casty.spi.Handlers;
 import dev.casty.spi.LimitSettings;
 import dev.casty.spi.Outcome;
 import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaProgress;
 import dev.casty.spi.SagaRun;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
@@ -303,10 +302,8 @@ final class HandlerInvoker {
             cell.cold().element = input;
             var observed = input.observed();
             // A saga stays in the trace of its start, also after a wait or a crash.
-            if (observed != null
-                    && input.way().isRetried()
-                    && cell.instance() instanceof SagaActor<?> saga
-                    && saga.sagaProgress() instanceof SagaProgress progress) {
+            var progress = cell.instance() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
+            if (observed != null && progress != null && input.way().isRetried()) {
                 observed = observed.inTrace(progress.origin().trace());
             }
             process(cell, envelope.message(), null, observed);

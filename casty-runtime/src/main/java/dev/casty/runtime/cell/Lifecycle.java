@@ -249,7 +249,8 @@ final class Lifecycle {
     static void retire(Cell cell, ForwardingAddress forwarding) {
         if (!cell.isStopped()) {
             UnfinishedWork.beforeMove(cell, forwarding);
-            if (cell.cold().stashedAsks instanceof StashedAsks stashed) {
+            var stashed = cell.cold().stashedAsks;
+            if (stashed != null) {
                 stashed.refuse();
             }
             cell.cold().hasMoved |= !cell.isStopping() && (cell.isKeyed() || !Dormancy.isDormant(cell));
@@ -374,11 +375,11 @@ final class Lifecycle {
         }
     }
 
-    static void launchAfterStop(Cell cell, Cell successor) {
-        if (cell.isStopped()) {
+    static void launchAfterStop(Cell predecessor, Cell successor) {
+        if (predecessor.isStopped()) {
             launchSuccessor(successor);
         } else {
-            cell.cold().successor = successor;
+            predecessor.cold().successor = successor;
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.event.LossLog.Source;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -45,7 +44,7 @@ final class UnfinishedWork {
                         && cold.stashedAsks.areAwaited(
                                 cell.environment().clock().nanoTime());
             case CALLBACK -> cold.continuations > 0 || effects != null && effects.hasRunningStages();
-            case OWED_REPLY -> cold.owedReplies instanceof OwedReplies owed && !owed.isEmpty();
+            case OWED_REPLY -> cold.owedReplies != null && !cold.owedReplies.isEmpty();
             case UNSTORED_REPLY_TO -> effects != null && effects.owesReplyFromMemory();
             case REPLY_TO -> effects != null && effects.mayOweReplyFromMemory();
             case EFFECT -> effects != null && effects.needsActor();
@@ -55,7 +54,7 @@ final class UnfinishedWork {
                 cold.deathWatch != null
                         && !cold.deathWatch.isEmpty()
                         && (cell.instanceIfAny() != null || cell.isKeyed());
-            case CHILD -> cold.children instanceof Children children && !children.isEmpty();
+            case CHILD -> cold.children != null && !cold.children.isEmpty();
         };
     }
 
@@ -153,7 +152,8 @@ final class UnfinishedWork {
                 && cell.instanceIfAny() != null
                 && (has(cell, Work.OWED_REPLY) || has(cell, Work.REPLY_TO))) {
             var abandoned = cell.turn().persistence().staleInstanceGuard().abandon();
-            if (cell.cold().owedReplies instanceof OwedReplies owed) {
+            var owed = cell.cold().owedReplies;
+            if (owed != null) {
                 owed.guard(abandoned);
             }
             CellEffects.ifPresent(cell, effects -> effects.guardReplies(abandoned));

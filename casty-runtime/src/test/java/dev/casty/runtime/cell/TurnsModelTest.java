@@ -6,6 +6,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
@@ -160,6 +161,11 @@ public class TurnsModelTest {
         @Override
         void launchDurable() {
             throw new AssertionError("the cell is not durable");
+        }
+
+        @Override
+        public void enqueueReply(Envelope element) {
+            enqueue(element);
         }
 
         @Override

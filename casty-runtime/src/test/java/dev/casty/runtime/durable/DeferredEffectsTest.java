@@ -69,7 +69,7 @@ class DeferredEffectsTest {
     void anEffectFromAnotherThreadBelongsToTheRunningHandler() {
         effects.begin();
         effects.whenDurable(new LoggingEffect("reply"));
-        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
+        appends.append(Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
         effects.end(true);
         effects.settle();
         assertThat(world).isEmpty();
@@ -107,7 +107,7 @@ class DeferredEffectsTest {
     private void handleSimply(DeferredEffect... simple) {
         effects.begin();
         List.of(simple).forEach(effects::hold);
-        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, effects.takeSimple());
+        appends.append(Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, effects.takeSimple());
         effects.end(true);
     }
 
@@ -115,7 +115,7 @@ class DeferredEffectsTest {
         effects.begin();
         effects.hold(new LoggingEffect(effect));
         if (changes) {
-            appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
+            appends.append(Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
         }
         effects.end(true);
     }

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of one attempt of a delivery, as its sender sees it. */
 public sealed interface AttemptOutcome {
-    Handled ACKNOWLEDGED = new Handled(null);
 
     /** Returns why the message was not handled, or null if it was. */
     default @Nullable Throwable cause() {
@@ -19,7 +18,9 @@ public sealed interface AttemptOutcome {
     }
 
     /** The receiver has handled the message, and has committed its change if it is durable. */
-    record Handled(@Nullable Object reply) implements AttemptOutcome {}
+    record Handled(@Nullable Object reply) implements AttemptOutcome {
+        public static final Handled ACKNOWLEDGED = new Handled(null);
+    }
 
     /**
      * The handler has failed, or the message has not reached it.

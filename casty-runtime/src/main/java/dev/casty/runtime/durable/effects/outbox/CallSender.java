@@ -224,7 +224,7 @@ public final class CallSender {
         if (call != null) {
             call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
         }
-        return AttemptOutcome.ACKNOWLEDGED;
+        return AttemptOutcome.Handled.ACKNOWLEDGED;
     }
 
     /** A receiver that is not durable stands for an external system, where a failed attempt may have taken effect. */

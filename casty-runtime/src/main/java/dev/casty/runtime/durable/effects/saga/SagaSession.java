@@ -9,7 +9,6 @@ import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaProgress;
 import dev.casty.spi.SagaStep;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -131,8 +130,8 @@ public final class SagaSession {
 
     /** Removes the texts of failures, and lets an erasure follow the messages that the saga has stored for later steps. */
     public void erase() {
-        if (activation.host.instance() instanceof SagaActor<?> saga
-                && saga.sagaProgress() instanceof SagaProgress progress) {
+        if (activation.host.instance() instanceof SagaActor<?> saga && saga.sagaProgress() != null) {
+            var progress = saga.sagaProgress();
             progress.early().forEach((step, early) -> notes.setEarly(step, early.encodedMessage()));
             saga.sagaProgress(SagaLedger.erased(progress));
         }
@@ -145,8 +144,8 @@ public final class SagaSession {
 
     /** Called within the deleting handler's change. */
     public void deleted() {
-        if (activation.host.instance() instanceof SagaActor<?> saga
-                && saga.sagaProgress() instanceof SagaProgress progress) {
+        var progress = activation.host.instance() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
+        if (progress != null) {
             progress.early().values().forEach(each -> deadLetters.keep(each, "the saga was deleted before its step"));
         }
         notes.clear();
