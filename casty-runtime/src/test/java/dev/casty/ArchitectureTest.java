@@ -10,15 +10,26 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.implement;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.casty.depth.Slow;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.SystemConfig;
+import dev.casty.runtime.durable.DeferredEffects;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.effects.RequestMessage;
+import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.system.HostedLocalSystem;
 import java.io.Externalizable;
 import java.io.IOException;
@@ -30,15 +41,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the dependencies between packages, and the packages' names. */
+/** Checks the dependencies between packages, the packages' names, and that each rule of a turn is kept in one place. */
 @Slow
 class ArchitectureTest {
     private static final String[] INTERNALS = {"dev.casty.runtime.."};
@@ -279,8 +293,8 @@ class ArchitectureTest {
                 .filter(use -> !use.getTargetClass()
                         .getPackageName()
                         .equals(use.getOriginClass().getPackageName()))
-                .map(use -> use.getTargetClass().getName().replaceFirst("\\$.*", ""))
-                .collect(Collectors.toSet());
+                .map(use -> topLevel(use.getTargetClass()))
+                .collect(toSet());
         classes()
                 .that()
                 .resideInAnyPackage(INTERNALS)
@@ -304,5 +318,128 @@ class ArchitectureTest {
                         type -> Stream.of(type.getPackageName().split("\\.", -1))
                                 .anyMatch(KINDS_OF_CLASSES::contains))))
                 .check(CLASSES);
+    }
+
+    /** A cycle counts top-level classes, with everything that is nested in them. */
+    @Test
+    void noCycleHasMoreThanTwentyInternalClasses() {
+        var uses = CLASSES.that(resideInAnyPackage(INTERNALS)).stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .collect(groupingBy(
+                        use -> topLevel(use.getOriginClass()),
+                        mapping(use -> topLevel(use.getTargetClass()), toSet())));
+        uses.get(HostedSystem.class.getName()).remove(HostedLocalSystem.class.getName());
+        var reachable = uses.keySet().stream().collect(toMap(each -> each, each -> reachableFrom(each, uses)));
+
+        var cycles = uses.keySet().stream()
+                .map(type -> reachable.get(type).stream()
+                        .filter(other -> reachable.getOrDefault(other, Set.of()).contains(type))
+                        .sorted()
+                        .toList())
+                .distinct();
+
+        assertThat(cycles).allSatisfy(cycle -> assertThat(cycle).hasSizeLessThanOrEqualTo(20));
+    }
+
+    private static Set<String> reachableFrom(String start, Map<String, Set<String>> uses) {
+        var found = new HashSet<String>();
+        var remaining = new ArrayDeque<>(List.of(start));
+        while (!remaining.isEmpty()) {
+            uses.getOrDefault(remaining.remove(), Set.of()).stream()
+                    .filter(found::add)
+                    .forEach(remaining::add);
+        }
+        return found;
+    }
+
+    private static String topLevel(JavaClass type) {
+        return type.getBaseComponentType().getName().replaceFirst("\\$.*", "");
+    }
+
+    /** Returns the simple names of the top-level classes that call these methods, or refer to them. */
+    private static Set<String> callersOf(Class<?> owner, String... methods) {
+        return Stream.of(methods)
+                .flatMap(name -> {
+                    var overloads = CLASSES.get(owner).getMethods().stream()
+                            .filter(each -> each.getName().equals(name))
+                            .toList();
+                    assertThat(overloads).as(name).isNotEmpty();
+                    return overloads.stream().flatMap(each -> each.getAccessesToSelf().stream());
+                })
+                .map(access -> simpleName(access.getOriginOwner()))
+                .collect(toSet());
+    }
+
+    private static String simpleName(JavaClass type) {
+        return topLevel(type).replaceFirst(".*\\.", "");
+    }
+
+    @Test
+    void onlyATurnBeginsCommitsAndRollsBackAHandler() {
+        assertThat(callersOf(DeferredEffects.class, "begin", "end", "endFailed", "discard", "discardAndContinue"))
+                .containsOnly("Turn");
+        assertThat(callersOf(Persistence.class, "append", "appendBookkeeping", "restoreFields"))
+                .containsOnly("Turn");
+    }
+
+    /** Reads the sources too, because bytecode doesn't show the types of a pattern switch as a dependency. */
+    @Test
+    void aCellTellsTheWaysInApartOnlyWhereMessagesEnter() throws IOException {
+        var check = Pattern.compile("(instanceof|case) (RequestMessage|DeliveredMessage|InboxItem|RequestAttempt)");
+        var lines = new ArrayList<String>();
+        try (var files = Files.list(Path.of("src/main/java/dev/casty/runtime/cell"))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+
+        assertThat(lines).filteredOn(check.asPredicate()).hasSizeBetween(1, 5);
+        noClasses()
+                .that()
+                .resideInAPackage("dev.casty.runtime.cell..")
+                .should()
+                .accessClassesThat()
+                .areAssignableTo(RequestMessage.class)
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheAccountOfUnfinishedWorkAsksWhetherEffectsKeepAnActorBusy() {
+        assertThat(callersOf(
+                        ActorEffects.class,
+                        "needsActor",
+                        "hasRunningStages",
+                        "owesReplyFromMemory",
+                        "mayOweReplyFromMemory"))
+                .containsOnly("UnfinishedWork");
+    }
+
+    @Test
+    void effectsLeaveTheirCommitsToTheActivation() {
+        assertThat(callersOf(EffectHost.class, "commit")).containsOnly("Activation", "RelayCompaction");
+        assertThat(callersOf(Activation.class, "isCurrent")).containsOnly("Activation", "ActorEffects");
+    }
+
+    @Test
+    void onlyTheInboxOffersEffectsToTheirActor() {
+        assertThat(callersOf(EffectHost.class, "enqueueFirst")).containsOnly("Inbox");
+    }
+
+    @Test
+    void onlyCodecsParseTheTextOfAFailure() {
+        var parsers = CLASSES.that(resideInAnyPackage(INTERNALS)).stream()
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(code -> calls(code, Throwable.class, "getMessage")
+                        && calls(code, String.class, "startsWith|endsWith|contains|indexOf"))
+                .map(code -> simpleName(code.getOwner()));
+
+        // Reactivator tests a path, and logs a failure.
+        assertThat(parsers).containsOnly("OutcomeCodec", "Reactivator");
+    }
+
+    private static boolean calls(JavaCodeUnit code, Class<?> owner, String names) {
+        return code.getMethodCallsFromSelf().stream()
+                .anyMatch(call -> call.getTargetOwner().isAssignableTo(owner)
+                        && call.getName().matches(names));
     }
 }

@@ -140,7 +140,8 @@ final class Checker {
         }
         try (var loader = new URLClassLoader(classPath.toArray(URL[]::new), Checker.class.getClassLoader())) {
             var all = programs.stream()
-                    .map(each -> judge(each, diagnostics).orElseGet(() -> Comparison.run(each, loader)))
+                    .map(each -> judge(each, library.isEmpty() ? diagnostics : withoutCautions(each, diagnostics))
+                            .orElseGet(() -> Comparison.run(each, loader)))
                     .toList();
             all.forEach(verdicts);
             return all.stream()
@@ -148,6 +149,18 @@ final class Checker {
                     .map(Verdict::program)
                     .toList();
         }
+    }
+
+    /**
+     * Without its source, a transient field that holds an element looks like one that holds a collection, so the processor may
+     * warn. The actor must equal the plain object nonetheless.
+     */
+    private static List<Diagnostic> withoutCautions(Program program, List<Diagnostic> diagnostics) {
+        var blueprint = program.blueprint();
+        boolean mayWarn = !blueprint.isRisky() && blueprint.features().contains(Feature.OLD_REFERENCE);
+        return diagnostics.stream()
+                .filter(each -> !mayWarn || each.isError() || !each.code().equals(Optional.of("CASTY-0213")))
+                .toList();
     }
 
     private void retryWithoutErrors(

@@ -50,4 +50,16 @@ class GeneratedClassesTest {
         assertThat(tally.violations).isEmpty();
         assertThat(tally.equal).isEqualTo(1);
     }
+
+    @Test
+    void aPrecompiledSuperclassThatHoldsAnElementKeepsItsChangesDespiteAWarning(@TempDir Path scratch)
+            throws IOException {
+        var features = List.of(Feature.ABSTRACT_BASE, Feature.OLD_REFERENCE, Feature.LOCAL_ALIAS);
+        var tally = new Tally();
+
+        new Checker(scratch).check(List.of(new Blueprint(2_706, features)), tally);
+
+        assertThat(tally.violations).isEmpty();
+        assertThat(tally.equal).isEqualTo(1);
+    }
 }

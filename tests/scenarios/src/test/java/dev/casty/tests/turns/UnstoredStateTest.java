@@ -1,0 +1,187 @@
+package dev.casty.tests.turns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorFailedException;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
+import dev.casty.annotation.Provided;
+import dev.casty.testkit.Simulation;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Tests that whatever a reply reveals survives a crash. */
+class UnstoredStateTest {
+    record Reference() {}
+
+    record Pay() {}
+
+    record Delete() {}
+
+    record Collect() {}
+
+    record Balance() {}
+
+    record Fail() {}
+
+    @Actor
+    @Durable
+    @Keyed("turn_invoice")
+    @Prefix("Invoice")
+    static final class Invoice {
+        String reference = UUID.randomUUID().toString();
+        boolean isPaid;
+
+        Invoice(String number) {}
+
+        @On
+        String reference(Reference query) {
+            return reference;
+        }
+
+        @On
+        void pay(Pay payment) {
+            isPaid = true;
+        }
+
+        @On
+        void delete(Delete order, InvoiceContext ctx) {
+            ctx.deleteState();
+        }
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Receipt")
+    static final class Receipt {
+        String reference = UUID.randomUUID().toString();
+
+        @On
+        String reference(Reference query) {
+            return reference;
+        }
+    }
+
+    @Actor
+    @Durable
+    @Keyed("turn_purse")
+    @Prefix("Purse")
+    static final class Purse {
+        long cents = 100;
+        private final World world;
+
+        Purse(String name, @Provided World world) {
+            this.world = world;
+        }
+
+        @On
+        CompletionStage<Long> collect(Collect order) {
+            return world.bank.thenApply(credit -> cents += credit);
+        }
+
+        @On
+        long balance(Balance query) {
+            return cents;
+        }
+
+        @On
+        void fail(Fail order) {
+            throw new IllegalStateException("a bug");
+        }
+    }
+
+    private static InvoiceRef invoice(Simulation simulation) {
+        return InvoiceRef.of(simulation.system(), "1");
+    }
+
+    private static PurseRef purse(Simulation simulation) {
+        return PurseRef.of(simulation.system(), "1");
+    }
+
+    @Test
+    void aRandomInitialValueSurvivesACrashWithoutCreatingAKeyedActor() {
+        World.run((simulation, world) -> {
+            simulation.slowDisk(Duration.ofMillis(5), Duration.ofMillis(5));
+            var reference = invoice(simulation).ask(new Reference());
+
+            simulation.crash();
+
+            assertThat(invoice(simulation).ask(new Reference())).isEqualTo(reference);
+            assertThat(InvoiceRef.all(simulation.system())).isEmpty();
+        });
+    }
+
+    @Test
+    void theValueExpiresUnlessTheActorGetsAState() {
+        World.run((simulation, world) -> {
+            var first = invoice(simulation).ask(new Reference());
+            simulation.advance(Duration.ofHours(26));
+            var second = invoice(simulation).ask(new Reference());
+            assertThat(second).isNotEqualTo(first);
+
+            simulation.crash();
+            invoice(simulation).ask(new Pay());
+            simulation.advance(Duration.ofHours(26));
+
+            assertThat(invoice(simulation).ask(new Reference())).isEqualTo(second);
+        });
+    }
+
+    @Test
+    void aDeletionForgetsTheValue() {
+        World.run((simulation, world) -> {
+            var reference = invoice(simulation).ask(new Reference());
+
+            invoice(simulation).ask(new Delete());
+
+            assertThat(invoice(simulation).ask(new Reference())).isNotEqualTo(reference);
+        });
+    }
+
+    @Test
+    void aNamedActorStoresItsRandomInitialValue() {
+        World.run((simulation, world) -> {
+            var reference = simulation.actor("receipt", ReceiptRef.spec()).ask(new Reference());
+
+            simulation.crash();
+
+            assertThat(simulation.actor("receipt", ReceiptRef.spec()).ask(new Reference()))
+                    .isEqualTo(reference);
+        });
+    }
+
+    @Test
+    void theChangeOfACallbackIsStoredBeforeItsReply() {
+        World.run((simulation, world) -> {
+            simulation.slowDisk(Duration.ofMillis(5), Duration.ofMillis(5));
+            var reply = purse(simulation).askAsync(new Collect());
+            simulation.runUntilIdle();
+
+            world.bank.complete(20L);
+            assertThat(simulation.await(reply)).isEqualTo(120);
+            simulation.crash();
+
+            assertThat(purse(simulation).ask(new Balance())).isEqualTo(120);
+        });
+    }
+
+    @Test
+    void theReplyOfACallbackFailsIfItHasChangedAnEarlierInstance() {
+        World.run((simulation, world) -> {
+            var reply = purse(simulation).askAsync(new Collect());
+            assertThatThrownBy(() -> purse(simulation).ask(new Fail())).isInstanceOf(ActorFailedException.class);
+            assertThat(purse(simulation).ask(new Balance())).isEqualTo(100);
+
+            world.bank.complete(20L);
+
+            assertThatThrownBy(() -> simulation.await(reply)).hasStackTraceContaining("the changes are lost");
+            assertThat(purse(simulation).ask(new Balance())).isEqualTo(100);
+        });
+    }
+}
