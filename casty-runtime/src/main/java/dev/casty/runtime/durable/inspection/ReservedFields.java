@@ -29,11 +29,6 @@ public final class ReservedFields {
 
     private ReservedFields() {}
 
-    /** Whether a stored class name is a format marker rather than the name of an actor class. */
-    public static boolean isFormatMarker(String type) {
-        return FormatGuard.isMarker(type);
-    }
-
     /** Whether an actor's entries are the tombstone of a deleted state. */
     public static boolean isTombstone(List<Entry> entries) {
         return !entries.isEmpty()

@@ -136,11 +136,6 @@ public final class StoredParts {
         return decode(EntryWriter.TOMBSTONE).isDeleted();
     }
 
-    /** Returns the spec from which the actor is reactivated, or null if it has none. */
-    public byte @Nullable [] spec() {
-        return decode(EntryWriter.ACTIVATION_RECORD).activationRecord().bytes();
-    }
-
     public int reminderCount() {
         return (int) decode(EntryWriter.REMINDERS).reminders().all().count();
     }

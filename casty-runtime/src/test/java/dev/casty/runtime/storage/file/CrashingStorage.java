@@ -371,7 +371,7 @@ public final class CrashingStorage implements Storage {
                 disk.pending.add(half);
                 disk.ended.add(half);
                 disk.visible = apply(disk.visible, half, 0, half.bytes().length);
-                throw new DiskFullException("No space left on device");
+                throw new DiskFullException(new IOException("No space left on device"));
             }
         }
 
@@ -380,7 +380,7 @@ public final class CrashingStorage implements Storage {
                     .mapToLong(each -> each.visible.length)
                     .sum();
             if (end > disk.visible.length && used + end - disk.visible.length > capacity) {
-                throw new DiskFullException("No space left on device");
+                throw new DiskFullException(new IOException("No space left on device"));
             }
         }
 

@@ -131,7 +131,7 @@ class DeletedKeysTest {
     void aKeyCanBeWrittenAgainAfterACrashKeptTheCompactedSegmentWithItsDeletion() throws IOException {
         var storage = new CrashingStorage();
         var files = new HashMap<String, byte[]>();
-        try (var log = new StepwiseLog(storage, SEGMENT, new KeyIndex(1))) {
+        try (var log = new StepwiseLog(storage, SEGMENT, new KeyIndex(1, Integer.MAX_VALUE))) {
             // The second deletion displaces the first, so compaction does not copy the first.
             for (var key : List.of("/first", "/second")) {
                 write(log, key, Kind.CHANGE, "old");
@@ -146,7 +146,7 @@ class DeletedKeysTest {
         files.putAll(storage.contents());
         var crashed = CrashingStorage.of(files);
 
-        try (var log = new StepwiseLog(crashed, SEGMENT, new KeyIndex(1))) {
+        try (var log = new StepwiseLog(crashed, SEGMENT, new KeyIndex(1, Integer.MAX_VALUE))) {
             write(log, "/first", Kind.CHANGE, "new");
         }
 
@@ -164,7 +164,7 @@ class DeletedKeysTest {
 
     @Test
     void onlyTheMostRecentDeletionsAreRemembered() {
-        var index = new KeyIndex(10);
+        var index = new KeyIndex(10, Integer.MAX_VALUE);
         for (int i = 0; i < 10_000; i++) {
             var key = "/" + i;
             var of = index.getOrCreate(key);

@@ -46,7 +46,7 @@ class DirectMemoryTest {
     void inspectionUsesOneBufferForAllSegments() throws IOException {
         write(20, MIB, MIB - 1000, 0);
         long before = used();
-        try (var inspection = JournalInspection.of(directory)) {
+        try (var inspection = JournalInspection.of(directory, (scanned, total) -> {})) {
             assertThat(inspection.report().segments()).hasSizeGreaterThanOrEqualTo(20);
         }
         assertThat(used() - before).isLessThan(5 * MIB);

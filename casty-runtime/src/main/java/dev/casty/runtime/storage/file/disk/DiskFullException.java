@@ -14,11 +14,7 @@ public final class DiskFullException extends IOException {
     private static final List<String> MESSAGES =
             List.of("no space left", "quota exceeded", "not enough space", "disk is full");
 
-    public DiskFullException(String message) {
-        super(message);
-    }
-
-    private DiskFullException(IOException cause) {
+    public DiskFullException(IOException cause) {
         super(cause.getMessage(), cause);
     }
 

@@ -54,11 +54,7 @@ public final class KeyIndex {
     private final DueTimeHeap<IndexedKey> dueTimes = DueTimeHeap.forBulkLoad();
 
     public KeyIndex() {
-        this(MAX_DELETIONS);
-    }
-
-    public KeyIndex(int maxDeletions) {
-        this(maxDeletions, MAX_HOT_KEYS);
+        this(MAX_DELETIONS, MAX_HOT_KEYS);
     }
 
     public KeyIndex(int maxDeletions, int maxHotKeys) {

@@ -44,12 +44,9 @@ public final class JournalInspection implements Closeable {
     /**
      * Reads a whole journal. If a file vanishes, or two attempts report different damage, a system is writing
      * concurrently and the read is retried.
+     *
+     * @param progress receives the number of segments that have been read, and their total
      */
-    public static JournalInspection of(Path directory) throws IOException {
-        return of(directory, (done, total) -> {});
-    }
-
-    /** Like {@link #of(Path)}, and reports the number of segments that have been read, and their total. */
     public static JournalInspection of(Path directory, BiConsumer<Integer, Integer> progress) throws IOException {
         var storage = new ReadOnlyStorage(directory);
         @Nullable String previousError = null;

@@ -153,7 +153,7 @@ class KeyIndexTest {
     /** A system that deletes a thousand carts a second must not still have them in memory a day later. */
     @Test
     void deletedKeysAreGarbageCollected() {
-        index = new KeyIndex(10);
+        index = new KeyIndex(10, Integer.MAX_VALUE);
         var all = new ArrayList<WeakReference<IndexedKey>>();
         for (int i = 0; i < 20_000; i++) {
             var key = index.getOrCreate("/" + i);

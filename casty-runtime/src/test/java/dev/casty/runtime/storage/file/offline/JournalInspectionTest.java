@@ -71,7 +71,7 @@ class JournalInspectionTest {
     }
 
     private JournalReport report() throws IOException {
-        try (var inspection = JournalInspection.of(directory)) {
+        try (var inspection = JournalInspection.of(directory, (scanned, total) -> {})) {
             return inspection.report();
         }
     }
@@ -89,7 +89,7 @@ class JournalInspectionTest {
     @Test
     void anIntactJournalIsReportedAccurately() throws IOException {
         fill();
-        try (var inspection = JournalInspection.of(directory);
+        try (var inspection = JournalInspection.of(directory, (scanned, total) -> {});
                 var journal = open()) {
             var report = inspection.report();
 
@@ -222,7 +222,7 @@ class JournalInspectionTest {
             });
             long last = 0;
             for (int i = 0; i < 300; i++) {
-                try (var inspection = JournalInspection.of(directory)) {
+                try (var inspection = JournalInspection.of(directory, (scanned, total) -> {})) {
                     var report = inspection.report();
                     assertThat(report.recoveryError()).isNull();
                     var key = report.keys().get("/a");
