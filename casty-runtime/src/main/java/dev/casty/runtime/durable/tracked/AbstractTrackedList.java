@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.tracked;
 import dev.casty.runtime.durable.tracked.edit.IndexedEdit;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.function.UnaryOperator;
@@ -59,16 +58,6 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
     }
 
     @Override
-    public E getFirst() {
-        return delegate.getFirst();
-    }
-
-    @Override
-    public E getLast() {
-        return delegate.getLast();
-    }
-
-    @Override
     public int indexOf(@Nullable Object o) {
         return delegate.indexOf(o);
     }
@@ -76,11 +65,6 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
     @Override
     public int lastIndexOf(@Nullable Object o) {
         return delegate.lastIndexOf(o);
-    }
-
-    @Override
-    public Iterator<E> iterator() {
-        return IndexTrackingIterator.ascending(this, delegate.iterator());
     }
 
     @Override
@@ -149,20 +133,6 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
         }
         remove(index);
         return true;
-    }
-
-    @Override
-    public E removeFirst() {
-        E removed = delegate.removeFirst();
-        removedAt(0);
-        return removed;
-    }
-
-    @Override
-    public E removeLast() {
-        E removed = delegate.removeLast();
-        removedAt(delegate.size());
-        return removed;
     }
 
     // ---- editing many

@@ -9,15 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A spliterator that replaces each element with an equal wrapper, and therefore keeps its delegate's characteristics.
  */
-final class EntrySpliterator<E> implements Spliterator<E> {
-    private final Spliterator<E> delegate;
-    private final UnaryOperator<E> wrap;
-
-    EntrySpliterator(Spliterator<E> delegate, UnaryOperator<E> wrap) {
-        this.delegate = delegate;
-        this.wrap = wrap;
-    }
-
+record EntrySpliterator<E>(Spliterator<E> delegate, UnaryOperator<E> wrap) implements Spliterator<E> {
     @Override
     public boolean tryAdvance(Consumer<? super E> action) {
         return delegate.tryAdvance(element -> action.accept(wrap.apply(element)));

@@ -1,6 +1,8 @@
 package dev.casty.runtime.durable.tracked;
 
 import java.util.Collection;
+import java.util.Iterator;
+import java.util.Objects;
 import java.util.Spliterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,17 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
 
     public final C delegate() {
         return delegate;
+    }
+
+    /** Removes the next element that equals {@code o} through the iterator, and returns whether there was one. */
+    static boolean removeNext(Iterator<?> elements, @Nullable Object o) {
+        while (elements.hasNext()) {
+            if (Objects.equals(o, elements.next())) {
+                elements.remove();
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

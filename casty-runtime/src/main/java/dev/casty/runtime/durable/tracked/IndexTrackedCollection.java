@@ -1,6 +1,8 @@
 package dev.casty.runtime.durable.tracked;
 
 import java.util.Collection;
+import java.util.Iterator;
+import java.util.SequencedCollection;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -8,7 +10,8 @@ import java.util.function.Predicate;
  * The base of tracked collections that record edits by index. Bulk removals are left to the delegate, which is faster;
  * the indexes are inferred from the order in which it tests the elements.
  */
-abstract class IndexTrackedCollection<E, C extends Collection<E>> extends ForwardingCollection<E, C> {
+abstract class IndexTrackedCollection<E, C extends SequencedCollection<E>> extends ForwardingCollection<E, C>
+        implements SequencedCollection<E> {
     IndexTrackedCollection(C delegate) {
         super(delegate);
     }
@@ -26,6 +29,35 @@ abstract class IndexTrackedCollection<E, C extends Collection<E>> extends Forwar
     @SuppressWarnings("unchecked") // this is the argument, so the delegate has the same element type
     final <T> Collection<? extends T> unwrap(Collection<? extends T> c) {
         return c == this ? (Collection<? extends T>) delegate : c;
+    }
+
+    @Override
+    public E getFirst() {
+        return delegate.getFirst();
+    }
+
+    @Override
+    public E getLast() {
+        return delegate.getLast();
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+        return IndexTrackingIterator.ascending(this, delegate.iterator());
+    }
+
+    @Override
+    public E removeFirst() {
+        E removed = delegate.removeFirst();
+        removedAt(0);
+        return removed;
+    }
+
+    @Override
+    public E removeLast() {
+        E removed = delegate.removeLast();
+        removedAt(delegate.size());
+        return removed;
     }
 
     @Override

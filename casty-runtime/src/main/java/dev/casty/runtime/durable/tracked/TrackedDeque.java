@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
@@ -100,16 +99,6 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     // ---- reading
 
     @Override
-    public E getFirst() {
-        return delegate.getFirst();
-    }
-
-    @Override
-    public E getLast() {
-        return delegate.getLast();
-    }
-
-    @Override
     public E element() {
         return delegate.element();
     }
@@ -127,11 +116,6 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     @Override
     public @Nullable E peekLast() {
         return delegate.peekLast();
-    }
-
-    @Override
-    public Iterator<E> iterator() {
-        return IndexTrackingIterator.ascending(this, delegate.iterator());
     }
 
     @Override
@@ -215,22 +199,8 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     }
 
     @Override
-    public E removeFirst() {
-        E removed = delegate.removeFirst();
-        removedAt(0);
-        return removed;
-    }
-
-    @Override
     public E pop() {
         return removeFirst();
-    }
-
-    @Override
-    public E removeLast() {
-        E removed = delegate.removeLast();
-        removedAt(delegate.size());
-        return removed;
     }
 
     /** Checks for emptiness first, because null may be an element. */
@@ -262,16 +232,6 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     @Override
     public boolean removeLastOccurrence(@Nullable Object o) {
         return removeNext(descendingIterator(), o) || delegate.removeLastOccurrence(o);
-    }
-
-    private boolean removeNext(Iterator<E> elements, @Nullable Object o) {
-        while (elements.hasNext()) {
-            if (Objects.equals(o, elements.next())) {
-                elements.remove();
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.tracked;
 
+import dev.casty.runtime.durable.tracked.watched.ForwardingEntry;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
@@ -16,8 +17,18 @@ final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
         this.map = map;
     }
 
+    /** Returns a view of an entry that records {@code setValue} as a put. */
     private Map.Entry<K, V> wrap(Map.Entry<K, V> entry) {
-        return new TrackedMapEntry<>(map, entry);
+        return new ForwardingEntry<>(entry) {
+            @Override
+            public V setValue(V value) {
+                V before = delegate.setValue(value);
+                if (before != value) {
+                    map.recordIfPut(getKey(), value);
+                }
+                return before;
+            }
+        };
     }
 
     @Override

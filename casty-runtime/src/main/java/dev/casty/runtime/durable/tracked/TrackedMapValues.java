@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.tracked;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The values view of a tracked map. It removes values through the entry set, because edits are recorded by key. */
@@ -25,13 +24,7 @@ final class TrackedMapValues<K, V> extends ElementTrackedCollection<V, Collectio
 
     @Override
     public boolean remove(@Nullable Object o) {
-        for (var values = iterator(); values.hasNext(); ) {
-            if (Objects.equals(o, values.next())) {
-                values.remove();
-                return true;
-            }
-        }
-        return delegate.remove(o); // an unmodifiable map may throw
+        return removeNext(iterator(), o) || delegate.remove(o); // an unmodifiable map may throw
     }
 
     @Override

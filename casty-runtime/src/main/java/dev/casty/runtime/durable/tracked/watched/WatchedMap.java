@@ -155,7 +155,17 @@ final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatc
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        return new SetView<>(super.sequencedEntrySet(), WatchedEntry::new);
+        return new SetView<>(super.sequencedEntrySet(), this::watched);
+    }
+
+    private Map.Entry<K, V> watched(Map.Entry<K, V> entry) {
+        return new ForwardingEntry<>(entry) {
+            @Override
+            public V setValue(V value) {
+                release();
+                return delegate.setValue(value);
+            }
+        };
     }
 
     private class View<E> extends AbstractCollection<E> {
@@ -210,46 +220,6 @@ final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatc
         @Override
         public int hashCode() {
             return delegate.hashCode();
-        }
-    }
-
-    private final class WatchedEntry implements Map.Entry<K, V> {
-
-        private final Map.Entry<K, V> delegate;
-
-        WatchedEntry(Map.Entry<K, V> delegate) {
-            this.delegate = delegate;
-        }
-
-        @Override
-        public K getKey() {
-            return delegate.getKey();
-        }
-
-        @Override
-        public V getValue() {
-            return delegate.getValue();
-        }
-
-        @Override
-        public V setValue(V value) {
-            release();
-            return delegate.setValue(value);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return delegate.equals(other);
-        }
-
-        @Override
-        public int hashCode() {
-            return delegate.hashCode();
-        }
-
-        @Override
-        public String toString() {
-            return delegate.toString();
         }
     }
 }
