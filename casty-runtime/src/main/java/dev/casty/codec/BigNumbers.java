@@ -48,8 +48,7 @@ final class BigNumbers {
             throw new CodecException("a BigDecimal's scale must be within " + MAX_SCALE + " of zero, but was "
                     + value.scale() + "; reduce it with stripTrailingZeros() or setScale()");
         }
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         var written = out.canonical(value);
         write(out, written.unscaledValue());
         out.packInt(written.scale());

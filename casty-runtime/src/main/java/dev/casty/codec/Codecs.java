@@ -48,6 +48,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -200,7 +202,7 @@ public final class Codecs {
 
     private Codecs() {}
 
-    private static <T> Codec<T> of(FunctionalCodec.Writing<T> writing, FunctionalCodec.Reading<T> reading) {
+    private static <T> Codec<T> of(BiConsumer<Packer, T> writing, Function<Unpacker, T> reading) {
         return new FunctionalCodec<>(writing, reading);
     }
 

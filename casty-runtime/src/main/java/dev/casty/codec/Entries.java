@@ -68,7 +68,7 @@ final class Entries {
     @SuppressWarnings("unchecked")
     static <K, V, M extends Map<K, V>> M readAny(Unpacker in, Codec<K> keys, Codec<V> values, IntFunction<M> make) {
         return in.isMarked()
-                ? (M) read(in, keys, values, capacity -> Order.<K, V>markedMap(keys))
+                ? (M) read(in, keys, values, capacity -> new TreeMap<K, V>(Order.ofMarked(keys)))
                 : read(in, keys, values, make);
     }
 

@@ -13,8 +13,7 @@ final class Optionals {
     private Optionals() {}
 
     static <T> void write(Packer out, Optional<T> value, Codec<T> codec) {
-        out.packArrayHeader(value.isPresent() ? 1 : 0);
-        out.enter();
+        out.enterArray(value.isPresent() ? 1 : 0);
         if (value.isPresent()) {
             codec.write(out, value.get());
         }
@@ -28,8 +27,7 @@ final class Optionals {
     }
 
     static void write(Packer out, OptionalInt value) {
-        out.packArrayHeader(value.isPresent() ? 1 : 0);
-        out.enter();
+        out.enterArray(value.isPresent() ? 1 : 0);
         if (value.isPresent()) {
             out.packInt(value.getAsInt());
         }
@@ -43,8 +41,7 @@ final class Optionals {
     }
 
     static void write(Packer out, OptionalLong value) {
-        out.packArrayHeader(value.isPresent() ? 1 : 0);
-        out.enter();
+        out.enterArray(value.isPresent() ? 1 : 0);
         if (value.isPresent()) {
             out.packLong(value.getAsLong());
         }
@@ -58,8 +55,7 @@ final class Optionals {
     }
 
     static void write(Packer out, OptionalDouble value) {
-        out.packArrayHeader(value.isPresent() ? 1 : 0);
-        out.enter();
+        out.enterArray(value.isPresent() ? 1 : 0);
         if (value.isPresent()) {
             out.packDouble(value.getAsDouble());
         }

@@ -8,8 +8,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.Spliterator;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,15 +128,7 @@ final class Order {
 
     /** Returns the comparator of a marked collection, or null for natural order. */
     @SuppressWarnings("unchecked") // keys that are not strings are rejected when they are added
-    private static <K> @Nullable Comparator<K> ofMarked(Codec<K> keys) {
+    static <K> @Nullable Comparator<K> ofMarked(Codec<K> keys) {
         return keys == Codecs.BIG_DECIMAL ? null : (Comparator<K>) IGNORING_CASE;
-    }
-
-    static <K, V> Map<K, V> markedMap(Codec<K> keys) {
-        return new TreeMap<>(ofMarked(keys));
-    }
-
-    static <E> Set<E> markedSet(Codec<E> elements) {
-        return new TreeSet<>(ofMarked(elements));
     }
 }

@@ -333,6 +333,12 @@ public final class Packer {
         packCount(count, Format.FIXMAP, Format.MAP16);
     }
 
+    /** Writes the header of an array and {@linkplain #enter enters} it. */
+    void enterArray(int count) {
+        packArrayHeader(count);
+        enter();
+    }
+
     /** Like {@link #packArrayHeader}, with a mark for {@link Unpacker#isMarked}. */
     void packMarkedArrayHeader(int count) {
         out.writeByte(Format.ARRAY32);

@@ -10,8 +10,7 @@ final class PrimitiveArrays {
     private PrimitiveArrays() {}
 
     static void write(Packer out, boolean[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (boolean element : value) {
             out.packBoolean(element);
         }
@@ -29,8 +28,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, short[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (short element : value) {
             out.packInt(element);
         }
@@ -49,8 +47,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, char[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (char element : value) {
             out.packInt(element);
         }
@@ -68,8 +65,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, int[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (int element : value) {
             out.packInt(element);
         }
@@ -88,8 +84,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, long[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (long element : value) {
             out.packLong(element);
         }
@@ -108,8 +103,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, float[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (float element : value) {
             out.packFloat(element);
         }
@@ -128,8 +122,7 @@ final class PrimitiveArrays {
     }
 
     static void write(Packer out, double[] value) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (double element : value) {
             out.packDouble(element);
         }

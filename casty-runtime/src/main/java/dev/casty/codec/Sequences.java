@@ -11,6 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,9 @@ final class Sequences {
      */
     @SuppressWarnings("unchecked")
     static <E, C extends Collection<E>> C readAny(Unpacker in, Codec<E> element, IntFunction<C> make) {
-        return in.isMarked() ? (C) read(in, element, capacity -> Order.markedSet(element)) : read(in, element, make);
+        return in.isMarked()
+                ? (C) read(in, element, capacity -> new TreeSet<>(Order.ofMarked(element)))
+                : read(in, element, make);
     }
 
     @SuppressWarnings("NullAway") // elements may be null
@@ -172,8 +175,7 @@ final class Sequences {
     }
 
     static <E> void writeArray(Packer out, E[] value, Codec<E> component) {
-        out.packArrayHeader(value.length);
-        out.enter();
+        out.enterArray(value.length);
         for (E each : value) {
             out.packNullable(each, component);
         }

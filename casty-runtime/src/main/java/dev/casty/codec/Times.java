@@ -46,8 +46,7 @@ final class Times {
     }
 
     private static void writeSeconds(Packer out, long seconds, int nanos) {
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         out.packLong(seconds);
         out.packInt(nanos);
         out.leave();
@@ -78,8 +77,7 @@ final class Times {
     }
 
     static void write(Packer out, LocalDateTime value) {
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         writeDateAndTime(out, value);
         out.leave();
     }
@@ -101,8 +99,7 @@ final class Times {
     }
 
     static void write(Packer out, OffsetTime value) {
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         write(out, value.toLocalTime());
         write(out, value.getOffset());
         out.leave();
@@ -116,8 +113,7 @@ final class Times {
     }
 
     static void write(Packer out, OffsetDateTime value) {
-        out.packArrayHeader(3);
-        out.enter();
+        out.enterArray(3);
         writeDateAndTime(out, value.toLocalDateTime());
         write(out, value.getOffset());
         out.leave();
@@ -132,8 +128,7 @@ final class Times {
 
     /** Includes the offset, which disambiguates the repeated hour when clocks are set back. */
     static void write(Packer out, ZonedDateTime value) {
-        out.packArrayHeader(4);
-        out.enter();
+        out.enterArray(4);
         writeDateAndTime(out, value.toLocalDateTime());
         write(out, value.getOffset());
         writeZone(out, value.getZone());
@@ -167,8 +162,7 @@ final class Times {
     }
 
     static void write(Packer out, MonthDay value) {
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         out.packInt(value.getMonthValue());
         out.packInt(value.getDayOfMonth());
         out.leave();
@@ -182,8 +176,7 @@ final class Times {
     }
 
     static void write(Packer out, YearMonth value) {
-        out.packArrayHeader(2);
-        out.enter();
+        out.enterArray(2);
         out.packInt(value.getYear());
         out.packInt(value.getMonthValue());
         out.leave();
@@ -197,8 +190,7 @@ final class Times {
     }
 
     static void write(Packer out, Period value) {
-        out.packArrayHeader(3);
-        out.enter();
+        out.enterArray(3);
         out.packInt(value.getYears());
         out.packInt(value.getMonths());
         out.packInt(value.getDays());
