@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.raw;
 
 import dev.casty.runtime.durable.signature.Mark;
-import dev.casty.runtime.durable.signature.MarkedType;
 import java.util.ArrayList;
 
 /**
@@ -21,9 +20,7 @@ public final class ErasureMerge {
      * @param storedSignature the signature in the journal, whose marks count too
      */
     public static byte[] merge(byte[] original, byte[] base, byte[] current, String signature, String storedSignature) {
-        var types = new TypePair(
-                MarkedType.parse(signature).shape(),
-                MarkedType.parse(storedSignature).shape());
+        var types = TypePair.parse(signature, storedSignature);
         return merge(types, RawValue.parse(original), RawValue.parse(base), RawValue.parse(current))
                 .toBytes();
     }

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.raw;
 
 import dev.casty.runtime.durable.signature.Mark;
-import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.runtime.durable.signature.TypeShape.Composite;
@@ -43,8 +42,7 @@ public final class Placeholders {
         if (!Signatures.isErased(stored)) {
             return decoder.apply(value);
         }
-        var types = new TypePair(
-                MarkedType.parse(stored).shape(), MarkedType.parse(current).shape());
+        var types = TypePair.parse(stored, current);
         var erased = RawValue.parse(value);
         var empty = new Placeholders(false, "");
         var filled = empty.fill(types, erased, 0);

@@ -18,8 +18,7 @@ public final class SensitiveComponents {
      * @param current this release's signature of the value, or the unknown signature
      */
     public static byte[] erase(byte[] value, String stored, String current) {
-        var types = new TypePair(
-                MarkedType.parse(stored).shape(), MarkedType.parse(current).shape());
+        var types = TypePair.parse(stored, current);
         return erase(types, RawValue.parse(value)).toBytes();
     }
 

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.raw;
 
 import dev.casty.codec.ValueType;
 import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.runtime.durable.signature.TypeShape.Composite;
 import dev.casty.runtime.durable.signature.TypeShape.Elements;
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 record TypePair(TypeShape stored, TypeShape current) {
     /** The letters of the primitive types in a signature. */
     private static final String PRIMITIVES = "ZBSCIJFD";
+
+    static TypePair parse(String storedSignature, String currentSignature) {
+        return new TypePair(
+                MarkedType.parse(storedSignature).shape(),
+                MarkedType.parse(currentSignature).shape());
+    }
 
     /** Whether a value is a record or belongs to a sealed type, so that its children have names. */
     boolean hasParts(RawValue value) {

@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.raw;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.signature.Mark;
-import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import java.nio.ByteBuffer;
@@ -30,9 +29,7 @@ public final class UnknownComponents {
     private final boolean isErasing;
 
     private UnknownComponents(String storedSignature, String currentSignature, boolean isErasing) {
-        types = new TypePair(
-                MarkedType.parse(storedSignature).shape(),
-                MarkedType.parse(currentSignature).shape());
+        types = TypePair.parse(storedSignature, currentSignature);
         this.storedSignature = storedSignature;
         this.currentSignature = currentSignature;
         this.isErasing = isErasing;

@@ -92,7 +92,8 @@ final class CompatibilityCheck {
             }
         };
         if (!isReadable) {
-            throw new CodecException(location + " was written as " + written.label() + ", but is now " + read.label());
+            throw new CodecException(
+                    location + " was written as " + TypeShape.label(written) + ", but is now " + TypeShape.label(read));
         }
     }
 

@@ -127,6 +127,6 @@ public final class Signatures {
 
     /** Returns a readable name of the type, without record components, such as {@code "Map<String, record>"}. */
     public static String label(String signature) {
-        return parse(signature).label();
+        return TypeShape.label(parse(signature));
     }
 }

@@ -13,8 +13,18 @@ import org.jspecify.annotations.Nullable;
 public sealed interface TypeShape {
     TypeShape UNKNOWN = new Unknown();
 
-    /** Returns the type's name for error messages. */
-    String label();
+    /** Returns a type's name for error messages. */
+    static String label(TypeShape type) {
+        return switch (type) {
+            case Scalar(var letter) -> Scalar.NAMES.getOrDefault(letter, "" + letter);
+            case Elements(var element, var isOptional) ->
+                (isOptional ? "Optional<" : "Collection<") + label(element) + ">";
+            case Entries(var key, var value) -> "Map<" + label(key) + ", " + label(value) + ">";
+            case Composite parts -> parts.isSealed() ? "sealed type" : "record";
+            case Encoded(var codec) -> "the output of " + codec;
+            case Unknown any -> "anything";
+        };
+    }
 
     /** Whether a value may contain a ref, whose encoding depends on where the value is stored. */
     static boolean mayContainRefs(TypeShape type) {
@@ -34,12 +44,7 @@ public sealed interface TypeShape {
     }
 
     /** A type without a signature, which is compatible with every other. */
-    record Unknown() implements TypeShape {
-        @Override
-        public String label() {
-            return "anything";
-        }
-    }
+    record Unknown() implements TypeShape {}
 
     /** A type without components, identified by its letter in the signature. */
     record Scalar(char letter) implements TypeShape {
@@ -79,38 +84,18 @@ public sealed interface TypeShape {
             return NAMES.containsKey(letter);
         }
 
-        @Override
-        public String label() {
-            return NAMES.getOrDefault(letter, "" + letter);
-        }
-
         boolean isIn(String letters) {
             return letters.indexOf(letter) >= 0;
         }
     }
 
     /** An optional, an array or a collection. */
-    record Elements(TypeShape element, boolean isOptional) implements TypeShape {
-        @Override
-        public String label() {
-            return (isOptional ? "Optional<" : "Collection<") + element.label() + ">";
-        }
-    }
+    record Elements(TypeShape element, boolean isOptional) implements TypeShape {}
 
-    record Entries(TypeShape key, TypeShape value) implements TypeShape {
-        @Override
-        public String label() {
-            return "Map<" + key.label() + ", " + value.label() + ">";
-        }
-    }
+    record Entries(TypeShape key, TypeShape value) implements TypeShape {}
 
     /** A type that is written by a custom codec. */
-    record Encoded(String codec) implements TypeShape {
-        @Override
-        public String label() {
-            return "the output of " + codec;
-        }
-    }
+    record Encoded(String codec) implements TypeShape {}
 
     /** A record with its components, or a sealed type with its permitted subtypes. */
     final class Composite implements TypeShape {
@@ -153,11 +138,6 @@ public sealed interface TypeShape {
 
         void mark(String name, Mark mark) {
             marked.computeIfAbsent(mark, any -> new HashSet<>()).add(name);
-        }
-
-        @Override
-        public String label() {
-            return isSealed ? "sealed type" : "record";
         }
     }
 }
