@@ -76,15 +76,9 @@ public record PendingErasure(StateParts parts) {
     private void store(Set<Integer> hashes) {
         var bytes = ByteBuffer.allocate(Integer.BYTES * hashes.size());
         hashes.forEach(bytes::putInt);
-        var reply = new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", bytes.array()), "");
+        var entry = RequestTable.Request.internal(KEY, WakeTime.NEVER, StoredReply.ofBytes(bytes.array()));
         if (!hashes.isEmpty() || parts.hasRequests()) {
-            parts.requests()
-                    .note(
-                            KEY,
-                            hashes.isEmpty()
-                                    ? null
-                                    : new RequestTable.Request(
-                                            KEY, 0, 0, WakeTime.NEVER, Fingerprint.ofType(""), reply));
+            parts.requests().note(KEY, hashes.isEmpty() ? null : entry);
         }
     }
 

@@ -96,6 +96,11 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             this(key, number, stamp, expiresMillis, message, reply, "");
         }
 
+        /** Creates an entry that holds the runtime's own data instead of a request. */
+        static Request internal(String key, long expiresMillis, StoredReply content) {
+            return new Request(key, 0, 0, expiresMillis, NO_MESSAGE, content);
+        }
+
         public Request answered(StoredReply answer, long newExpiryMillis) {
             return new Request(key, number, 0, newExpiryMillis, message, answer, caller);
         }
@@ -191,7 +196,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
         var earlier = get(ROWS);
         long expiryMillis = Math.max(request.expiresMillis(), earlier == null ? 0 : earlier.expiresMillis());
-        edit(ROWS, new Request(ROWS, 0, 0, expiryMillis, NO_MESSAGE, StoredReply.ACKNOWLEDGED));
+        edit(ROWS, Request.internal(ROWS, expiryMillis, StoredReply.ACKNOWLEDGED));
     }
 
     /** Whether some of the actor's unexpired ids may be stored as rows. */
@@ -206,8 +211,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     /** Sets the {@link #INITIAL_VALUES}, as part of the current change. */
     public void setInitialValues(byte[] values, long expiryMillis) {
-        var content = new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", values), "");
-        edit(INITIAL_VALUES, new Request(INITIAL_VALUES, 0, 0, expiryMillis, NO_MESSAGE, content));
+        edit(INITIAL_VALUES, Request.internal(INITIAL_VALUES, expiryMillis, StoredReply.ofBytes(values)));
     }
 
     /** Returns the size of the replies to {@code once} requests. */

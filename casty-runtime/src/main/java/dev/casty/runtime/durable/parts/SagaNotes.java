@@ -45,14 +45,14 @@ public record SagaNotes(StateParts parts) {
 
     public void setLedger(byte[] ledger) {
         if (!Arrays.equals(ledger, ledger())) {
-            set(LEDGER, ofBytes(ledger));
+            set(LEDGER, StoredReply.ofBytes(ledger));
         }
     }
 
     /** Sets the ledger so that the failure of the running handler, which must not have set it, doesn't undo that. */
     public void setLedgerDespiteFailure(byte[] ledger) {
         if (!Arrays.equals(ledger, ledger())) {
-            parts.requests().note(LEDGER, entry(LEDGER, WakeTime.NEVER, ofBytes(ledger)));
+            parts.requests().note(LEDGER, Request.internal(LEDGER, WakeTime.NEVER, StoredReply.ofBytes(ledger)));
             parts.requests().writeSoon();
         }
     }
@@ -60,7 +60,7 @@ public record SagaNotes(StateParts parts) {
     /** Like {@link #setLedgerDespiteFailure}, for a ledger that release 4e69c452 must not ignore. */
     public void setUnsafeLedgerDespiteFailure(byte[] ledger) {
         setLedgerDespiteFailure(ledger);
-        parts.requests().note(UNSAFE, entry(UNSAFE, WakeTime.NEVER, StoredReply.none("")));
+        parts.requests().note(UNSAFE, Request.internal(UNSAFE, WakeTime.NEVER, StoredReply.none("")));
     }
 
     /** Sets whether release 4e69c452 would do harm by ignoring the ledger. */
@@ -82,12 +82,13 @@ public record SagaNotes(StateParts parts) {
     }
 
     public void setRun(int number, long nowMillis) {
-        parts.requests().edit(RUN, entry(RUN, nowMillis + RUN_MILLIS, StoredReply.none(Integer.toString(number))));
+        parts.requests()
+                .edit(RUN, Request.internal(RUN, nowMillis + RUN_MILLIS, StoredReply.none(Integer.toString(number))));
     }
 
     /** Remembers that there has been a run, for as long as its messages may still be repeated. */
     public void rememberRun(long nowMillis) {
-        parts.requests().edit(RUN, entry(RUN, nowMillis + LATE_MESSAGE_MILLIS, StoredReply.none("1")));
+        parts.requests().edit(RUN, Request.internal(RUN, nowMillis + LATE_MESSAGE_MILLIS, StoredReply.none("1")));
     }
 
     /** Returns the refusal for which the saga is undone, or null. */
@@ -142,7 +143,8 @@ public record SagaNotes(StateParts parts) {
 
     /** Records, between two handlers, that a call may have taken effect before it was refused. */
     public void doubt(String id) {
-        parts.requests().note(DOUBTED_CALL + id, entry(DOUBTED_CALL + id, WakeTime.NEVER, StoredReply.none("")));
+        parts.requests()
+                .note(DOUBTED_CALL + id, Request.internal(DOUBTED_CALL + id, WakeTime.NEVER, StoredReply.none("")));
     }
 
     public boolean isDoubted(String id) {
@@ -173,7 +175,7 @@ public record SagaNotes(StateParts parts) {
 
     /** Lets an erasure follow a message that the saga's field holds for a later step, until that is null. */
     public void setEarly(String step, byte @Nullable [] message) {
-        set(EARLY + step, message == null ? null : ofBytes(message));
+        set(EARLY + step, message == null ? null : StoredReply.ofBytes(message));
     }
 
     /** Returns the messages that an erasure has to keep for now. */
@@ -212,15 +214,7 @@ public record SagaNotes(StateParts parts) {
 
     private void set(String key, @Nullable StoredReply value) {
         if (value != null || get(key) != null) {
-            parts.requests().edit(key, value == null ? null : entry(key, WakeTime.NEVER, value));
+            parts.requests().edit(key, value == null ? null : Request.internal(key, WakeTime.NEVER, value));
         }
-    }
-
-    private static Request entry(String key, long expiresMillis, StoredReply value) {
-        return new Request(key, 0, 0, expiresMillis, Fingerprint.ofType(""), value);
-    }
-
-    private static StoredReply ofBytes(byte[] bytes) {
-        return new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", bytes), "");
     }
 }

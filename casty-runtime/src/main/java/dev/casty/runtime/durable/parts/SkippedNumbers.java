@@ -168,9 +168,7 @@ public final class SkippedNumbers {
         }
         var out = new Packer(Unpooled.buffer());
         elements.forEach(each -> writer.accept(each, out));
-        var value = new StoredMessage("", "", ByteBufUtil.getBytes(out.buffer()));
-        var content = new StoredReply(StoredReply.State.DONE, value, "");
-        table.put(
-                new Request(key, 0, 0, WakeTime.NEVER, Fingerprint.ofType(""), content), 3 * RequestTable.MAX_SOURCES);
+        var content = StoredReply.ofBytes(ByteBufUtil.getBytes(out.buffer()));
+        table.put(Request.internal(key, WakeTime.NEVER, content), 3 * RequestTable.MAX_SOURCES);
     }
 }

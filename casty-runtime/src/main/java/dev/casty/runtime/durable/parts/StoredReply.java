@@ -67,6 +67,11 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         return new StoredReply(State.DONE, new StoredMessage("", codecs.replySignature(message), bytes), "");
     }
 
+    /** Wraps the content of an {@linkplain RequestTable.Request#internal internal entry}. */
+    static StoredReply ofBytes(byte[] bytes) {
+        return new StoredReply(State.DONE, new StoredMessage("", "", bytes), "");
+    }
+
     public static StoredReply refused(String reason) {
         return new StoredReply(State.REFUSED, NOTHING, reason);
     }
