@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ public final class FormatGuard {
 
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
+
+    private static final Set<String> MARKER_NAMES =
+            Set.of(WakeTime.AUTHOR, TOMBSTONES, VERSIONED, CALLS_AND_EVENTS, DELIVERY_TERMS, SAGA_OBLIGATIONS);
 
     private static final int FIRST_TOMBSTONES_PART = EntryWriter.partIndex(EntryWriter.STASH);
     private static final int FIRST_CALLS_AND_EVENTS_PART = EntryWriter.partIndex(EntryWriter.REQUESTS);
@@ -51,12 +55,7 @@ public final class FormatGuard {
 
     /** Whether a stored class name is a format marker rather than the name of an actor class. */
     public static boolean isMarker(String type) {
-        return type.equals(WakeTime.AUTHOR)
-                || type.equals(TOMBSTONES)
-                || type.equals(VERSIONED)
-                || type.equals(CALLS_AND_EVENTS)
-                || type.equals(DELIVERY_TERMS)
-                || type.equals(SAGA_OBLIGATIONS);
+        return MARKER_NAMES.contains(type);
     }
 
     /** Whether an entry has a marker after its wake time. */

@@ -1,10 +1,9 @@
 package dev.casty.runtime.durable.layout;
 
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.actor.host.ShardedStates;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -120,17 +119,7 @@ final class StateFinder {
 
     private static CompletableFuture<?> writeMarker(OpenJournal journal, String key) {
         var written = new CompletableFuture<Boolean>();
-        journal.append(key, 1, Entry.Kind.SNAPSHOT, new byte[] {1}, new Receipt() {
-            @Override
-            public void safe() {
-                written.complete(true);
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                written.completeExceptionally(cause);
-            }
-        });
+        journal.append(key, 1, Entry.Kind.SNAPSHOT, new byte[] {1}, ShardedStates.receiptFor(written));
         // Another node may have been faster.
         return written.exceptionallyCompose(failure -> journal.readAsync(key)
                 .thenCompose(stored -> exists(stored)

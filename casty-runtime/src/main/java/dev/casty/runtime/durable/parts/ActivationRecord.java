@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Unpacker;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -86,10 +85,5 @@ public final class ActivationRecord implements StatePart {
                     out.packArrayHeader(1);
                     out.packBinary(spec);
                 });
-    }
-
-    @Override
-    public long wakeMillis() {
-        return WakeTime.NEVER;
     }
 }

@@ -277,9 +277,4 @@ public final class DeduplicationTable implements StatePart {
                     }
                 });
     }
-
-    @Override
-    public long wakeMillis() {
-        return WakeTime.NEVER;
-    }
 }

@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Unpacker;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +42,7 @@ interface StatePart {
     byte @Nullable [] snapshot(StateEncoder encoder);
 
     /** Returns when the actor must next run for this part, in epoch milliseconds, or {@code WakeTime.NEVER}. */
-    long wakeMillis();
+    default long wakeMillis() {
+        return WakeTime.NEVER;
+    }
 }

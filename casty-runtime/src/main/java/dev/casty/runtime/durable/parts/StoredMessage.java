@@ -109,9 +109,12 @@ public record StoredMessage(
         if (number < 0) {
             throw new CodecException(emitter.name() + " does not emit " + type + " events in this release");
         }
-        var codecs =
-                Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
-        return decode(codecs, number, surroundings);
+        return decode(eventCodecs(emitter), number, surroundings);
+    }
+
+    /** Returns the codecs of the events of a class, which must emit some. */
+    public static MessageCodecs eventCodecs(ActorType<?, ?> emitter) {
+        return Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
     }
 
     private Object decode(MessageCodecs codecs, int number, Surroundings surroundings) {

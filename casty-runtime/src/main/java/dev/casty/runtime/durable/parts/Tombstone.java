@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.Collection;
 import java.util.List;
@@ -88,10 +87,5 @@ final class Tombstone implements StatePart {
         out.packBoolean(isDeleted);
         out.packBoolean(isPermanent);
         orphans.forEach(out::packLong);
-    }
-
-    @Override
-    public long wakeMillis() {
-        return WakeTime.NEVER;
     }
 }

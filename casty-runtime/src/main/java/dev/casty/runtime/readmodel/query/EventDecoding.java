@@ -1,5 +1,7 @@
 package dev.casty.runtime.readmodel.query;
 
+import static dev.casty.runtime.durable.parts.StoredMessage.eventCodecs;
+
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.durable.parts.StoredMessage;
@@ -10,7 +12,6 @@ import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.EventPosition;
 import dev.casty.stream.Logged;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -45,18 +46,14 @@ public final class EventDecoding {
     public static @Nullable String unknownComponent(ActorType<?, ?> emitter, LogRecord record) {
         var components = UnknownComponents.between(
                 record.signature(),
-                codecsOf(emitter).signature(MessageCodecs.numberOfStoredEvent(emitter, record.type())));
+                eventCodecs(emitter).signature(MessageCodecs.numberOfStoredEvent(emitter, record.type())));
         var name = components == null ? null : components.find(record.payload());
         return name == null ? null : record.type() + "." + name;
     }
 
     /** Returns the stable name that a decodable event's class has in this release. */
     public static String currentName(ActorType<?, ?> emitter, LogRecord record) {
-        return codecsOf(emitter).stableName(MessageCodecs.numberOfStoredEvent(emitter, record.type()));
-    }
-
-    private static MessageCodecs codecsOf(ActorType<?, ?> emitter) {
-        return Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
+        return eventCodecs(emitter).stableName(MessageCodecs.numberOfStoredEvent(emitter, record.type()));
     }
 
     /**

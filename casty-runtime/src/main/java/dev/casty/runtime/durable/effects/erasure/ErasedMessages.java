@@ -1,5 +1,7 @@
 package dev.casty.runtime.durable.effects.erasure;
 
+import static dev.casty.runtime.durable.parts.StoredMessage.eventCodecs;
+
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -12,7 +14,6 @@ import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +37,8 @@ record ErasedMessages(String path, Surroundings surroundings) {
             }
             var marked = Signatures.hasMarks(event.signature())
                     ? event
-                    : byClass(event, event.decodeEvent(emitter, surroundings), codecs(emitter), number);
-            var erased = byMarks(marked, codecs(emitter).signature(number));
+                    : byClass(event, event.decodeEvent(emitter, surroundings), eventCodecs(emitter), number);
+            var erased = byMarks(marked, eventCodecs(emitter).signature(number));
             if (!Arrays.equals(erased.bytes(), event.bytes())
                     && isReadable(() -> event.decodeEvent(emitter, surroundings))) {
                 erased.decodeEvent(emitter, surroundings);
@@ -69,10 +70,6 @@ record ErasedMessages(String path, Surroundings surroundings) {
         } catch (RuntimeException undecodable) {
             return message; // nothing is known about its content
         }
-    }
-
-    private static MessageCodecs codecs(ActorType<?, ?> emitter) {
-        return Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
     }
 
     private static boolean isReadable(Runnable decoding) {
