@@ -95,15 +95,10 @@ public final class MemoryJournal implements Journal {
     }
 
     private void append(String key, long sequence, Entry entry, List<LogRecord> events) {
-        var known = kept.get(key);
-        if (sequence == 1 && known != null) {
+        if (sequence == 1) {
             kept.remove(key);
-            known = null;
         }
-        if (known == null) {
-            known = new Kept(key);
-            kept.put(key, known);
-        }
+        var known = kept.computeIfAbsent(key, Kept::new);
         known.sequence = sequence;
         log.append(events);
         dueTimes.set(known, WakeTime.of(entry.payload()));

@@ -272,6 +272,13 @@ final class LogWriter {
         }
     }
 
+    private void flushOrThrow() {
+        flush();
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
     /** Fails the journal permanently, along with all pending receipts. */
     JournalException fail(Throwable cause) {
         var exception = new JournalException(
@@ -301,18 +308,12 @@ final class LogWriter {
     }
 
     KeyPage listKeys(String prefix, String cursor, int limit) {
-        flush();
-        if (failure != null) {
-            throw failure;
-        }
+        flushOrThrow();
         return index.listKeys(prefix, cursor, limit);
     }
 
     Due due(long nowMillis, long againMillis, int max) {
-        flush();
-        if (failure != null) {
-            throw failure;
-        }
+        flushOrThrow();
         index.evict();
         return new Due(index.due(nowMillis, againMillis, max), index.nextDue());
     }
@@ -373,10 +374,7 @@ final class LogWriter {
 
     /** Begins to copy the live entries out of all present segments. */
     CompletableFuture<Boolean> scrub() {
-        flush();
-        if (failure != null) {
-            throw failure;
-        }
+        flushOrThrow();
         var done = new CompletableFuture<Boolean>();
         try {
             if (segments.isEmpty()) {

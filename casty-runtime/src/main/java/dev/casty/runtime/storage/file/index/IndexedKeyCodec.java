@@ -1,5 +1,8 @@
 package dev.casty.runtime.storage.file.index;
 
+import static dev.casty.runtime.storage.file.index.BucketCursor.putVarint;
+import static dev.casty.runtime.storage.file.index.BucketCursor.readVarint;
+
 import dev.casty.journal.Entry;
 import dev.casty.runtime.storage.file.segment.RecordPosition;
 import java.nio.ByteBuffer;
@@ -37,8 +40,8 @@ final class IndexedKeyCodec {
         if (hasShortForm(only)) {
             putSingle(only);
         } else {
-            putVarint(LONG_FORM);
-            putVarint(only.sequence());
+            putVarint(out, LONG_FORM);
+            putVarint(out, only.sequence());
             put(only, only.sequence());
         }
         return Arrays.copyOf(out.array(), out.position());
@@ -52,11 +55,11 @@ final class IndexedKeyCodec {
         }
         int maxBytes = (indexed.entries.size() + 1) * MAX_ENTRY_BYTES;
         out = out.capacity() < maxBytes ? ByteBuffer.allocate(maxBytes) : out.clear();
-        putVarint(isPlain ? LONG_FORM : LONG_FORM_WITH_OFFSET);
-        putVarint(indexed.sequence());
+        putVarint(out, isPlain ? LONG_FORM : LONG_FORM_WITH_OFFSET);
+        putVarint(out, indexed.sequence());
         if (!isPlain) {
-            putVarint(indexed.sequenceOffset);
-            putVarint(recreated == null ? 0 : 2 * recreated.firstSequence + (recreated.isStarted ? 1 : 0));
+            putVarint(out, indexed.sequenceOffset);
+            putVarint(out, recreated == null ? 0 : 2 * recreated.firstSequence + (recreated.isStarted ? 1 : 0));
         }
         indexed.entries.forEach(each -> put(each, indexed.sequence()));
         return Arrays.copyOf(out.array(), out.position());
@@ -69,25 +72,21 @@ final class IndexedKeyCodec {
     }
 
     private void putSingle(RecordPosition only) {
-        putVarint(only.sequence() << FORM_BITS | KINDS.indexOf(only.kind()));
-        putVarint(only.segment());
-        putVarint((long) only.length() << OFFSET_BITS | only.offset());
+        putVarint(out, only.sequence() << FORM_BITS | KINDS.indexOf(only.kind()));
+        putVarint(out, only.segment());
+        putVarint(out, (long) only.length() << OFFSET_BITS | only.offset());
     }
 
     private void put(RecordPosition each, long last) {
         int kind = KINDS.indexOf(each.kind()) << 2;
         out.put((byte) (kind | (each.isLast() ? 2 : 0) | (each.piece() > 0 ? 1 : 0)));
-        putVarint(last - each.sequence());
-        putVarint(each.segment());
-        putVarint(each.offset());
-        putVarint(each.length());
+        putVarint(out, last - each.sequence());
+        putVarint(out, each.segment());
+        putVarint(out, each.offset());
+        putVarint(out, each.length());
         if (each.piece() > 0) {
-            putVarint(each.piece());
+            putVarint(out, each.piece());
         }
-    }
-
-    private void putVarint(long number) {
-        BucketCursor.putVarint(out, number);
     }
 
     /** Decodes the short form. Returns null if the key is in a long form. */
@@ -96,9 +95,9 @@ final class IndexedKeyCodec {
     }
 
     private static RecordPosition single(ByteBuffer in) {
-        long first = BucketCursor.readVarint(in);
-        long segment = BucketCursor.readVarint(in);
-        long location = BucketCursor.readVarint(in);
+        long first = readVarint(in);
+        long segment = readVarint(in);
+        long location = readVarint(in);
         int offset = (int) location & (1 << OFFSET_BITS) - 1;
         var kind = KINDS.get((int) first & (1 << FORM_BITS) - 1);
         return new RecordPosition(
@@ -114,8 +113,8 @@ final class IndexedKeyCodec {
             return indexed;
         }
         var in = ByteBuffer.wrap(bytes);
-        boolean isPlain = BucketCursor.readVarint(in) == LONG_FORM;
-        long last = BucketCursor.readVarint(in);
+        boolean isPlain = readVarint(in) == LONG_FORM;
+        long last = readVarint(in);
         var indexed = isPlain ? new IndexedKey(key) : readWithOffset(key, in);
         indexed.reserve(last);
         while (in.hasRemaining()) {
@@ -125,8 +124,8 @@ final class IndexedKeyCodec {
     }
 
     private static IndexedKey readWithOffset(String key, ByteBuffer in) {
-        long sequenceOffset = BucketCursor.readVarint(in);
-        long recreation = BucketCursor.readVarint(in);
+        long sequenceOffset = readVarint(in);
+        long recreation = readVarint(in);
         var indexed = recreation == 0 ? new IndexedKey(key) : new RecreatedKey(key, (recreation >>> 1) - 1);
         if (indexed instanceof RecreatedKey recreated) {
             recreated.isStarted = (recreation & 1) != 0;
@@ -137,11 +136,11 @@ final class IndexedKeyCodec {
 
     private static RecordPosition position(ByteBuffer in, long last) {
         int flags = in.get();
-        long sequence = last - BucketCursor.readVarint(in);
-        long segment = BucketCursor.readVarint(in);
-        int offset = (int) BucketCursor.readVarint(in);
-        int length = (int) BucketCursor.readVarint(in);
-        int piece = (flags & 1) == 0 ? 0 : (int) BucketCursor.readVarint(in);
+        long sequence = last - readVarint(in);
+        long segment = readVarint(in);
+        int offset = (int) readVarint(in);
+        int length = (int) readVarint(in);
+        int piece = (flags & 1) == 0 ? 0 : (int) readVarint(in);
         return new RecordPosition(segment, offset, length, KINDS.get(flags >> 2), sequence, piece, (flags & 2) != 0);
     }
 }

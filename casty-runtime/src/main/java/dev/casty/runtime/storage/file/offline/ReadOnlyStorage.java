@@ -1,12 +1,12 @@
 package dev.casty.runtime.storage.file.offline;
 
+import dev.casty.runtime.storage.file.disk.DiskStorage;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.disk.StorageFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -15,9 +15,7 @@ import java.util.List;
 record ReadOnlyStorage(Path directory) implements Storage {
     @Override
     public List<String> list() throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.map(each -> each.getFileName().toString()).sorted().toList();
-        }
+        return new DiskStorage(directory).list();
     }
 
     @Override

@@ -42,13 +42,11 @@ public final class StagedJournal implements Closeable {
         if (!Files.exists(directory)) {
             return "";
         }
-        try (var files = Files.list(directory)) {
-            return files.map(each -> each.getFileName().toString())
-                    .filter(each -> !IGNORED_NAMES.contains(each))
-                    .sorted()
-                    .findFirst()
-                    .orElse("");
-        }
+        var names = new DiskStorage(directory).list();
+        return names.stream()
+                .filter(each -> !IGNORED_NAMES.contains(each))
+                .findFirst()
+                .orElse("");
     }
 
     /**

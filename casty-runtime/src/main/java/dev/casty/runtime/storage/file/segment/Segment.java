@@ -111,12 +111,7 @@ public final class Segment implements Closeable {
     /** Returns the first offset at which the bytes differ from a valid header, or -1 if they don't. */
     public static int differsAt(long number, ByteBuffer bytes) {
         var expected = header(number, isKnown(version(bytes)) ? version(bytes) : FIRST_FORMAT);
-        for (int at = 0; at < HEADER_BYTES; at++) {
-            if (bytes.get(at) != expected.get(at)) {
-                return at;
-            }
-        }
-        return -1;
+        return bytes.slice(0, HEADER_BYTES).mismatch(expected);
     }
 
     /** Returns whether the header is intact but has an unknown format version. */
