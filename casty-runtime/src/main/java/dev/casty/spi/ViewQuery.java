@@ -106,7 +106,7 @@ public abstract class ViewQuery<R extends ActorRef, T> {
 
     /** Returns the number of matching rows, in time that grows with that number. */
     public final long count() {
-        return source().viewCount(key, selection);
+        return QuerySource.of(system).viewCount(key, selection);
     }
 
     /**
@@ -143,7 +143,7 @@ public abstract class ViewQuery<R extends ActorRef, T> {
 
     /** Returns a page of rows with the names of their actors. */
     private Page<Map.Entry<String, T>> entries(int size, String token) {
-        return source().viewPage(key, view, selection, size, token);
+        return QuerySource.of(system).viewPage(key, view, selection, size, token);
     }
 
     private Listed<R, T> listed(Map.Entry<String, T> entry) {
@@ -151,9 +151,5 @@ public abstract class ViewQuery<R extends ActorRef, T> {
                 key.ref(system, entry.getKey()),
                 String.join(",", Objects.requireNonNull(key.parts(entry.getKey()), "key")),
                 entry.getValue());
-    }
-
-    private QuerySource source() {
-        return QuerySource.of(system);
     }
 }

@@ -115,11 +115,11 @@ final class TimeoutSweeper {
     /** Returns false if a slot has been claimed but not yet filled. */
     private boolean moveAll(Block block, long now) {
         while (block.moved < block.closedAt) {
-            var expiring = block.get(block.moved);
-            if (expiring == null) {
+            var slot = block.get(block.moved);
+            if (slot == null) {
                 return false;
             }
-            if (expiring != Block.SETTLED) {
+            if (slot instanceof Expiring expiring) {
                 queue.add(new Due(now + expiring.timeoutNanos(), block, block.moved, expiring));
             }
             block.moved++;
@@ -138,27 +138,12 @@ final class TimeoutSweeper {
 
     /** An array of slots that are filled in sequence and cleared in any order. */
     private static final class Block implements Expiring.Slots {
-        private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Expiring[].class);
+        private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
 
         /** Marks a settled slot, because null means claimed but not yet filled. */
-        static final Expiring SETTLED = new Expiring() {
-            @Override
-            public long timeoutNanos() {
-                throw new AssertionError("settled");
-            }
+        private static final Object SETTLED = new Object();
 
-            @Override
-            public void registeredAt(Slots place, int index) {
-                throw new AssertionError("settled");
-            }
-
-            @Override
-            public void expire() {
-                throw new AssertionError("settled");
-            }
-        };
-
-        private final @Nullable Expiring[] slots = new Expiring[SIZE];
+        private final @Nullable Object[] slots = new Object[SIZE];
         private final AtomicInteger claimed = new AtomicInteger();
         private @Nullable Block previous;
         /** The number of slots that were claimed before the block was closed. */
@@ -184,8 +169,8 @@ final class TimeoutSweeper {
         }
 
         @Nullable
-        Expiring get(int index) {
-            return (Expiring) SLOT.getAcquire(slots, index);
+        Object get(int index) {
+            return SLOT.getAcquire(slots, index);
         }
 
         @Override

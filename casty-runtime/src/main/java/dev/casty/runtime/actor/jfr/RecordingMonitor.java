@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * they cost nothing otherwise.
  */
 public final class RecordingMonitor implements AutoCloseable {
-    private final @Nullable Object listener;
+    private final Cancellable registration;
 
     /**
      * Starts watching.
@@ -21,14 +21,12 @@ public final class RecordingMonitor implements AutoCloseable {
      * @param listen registers a listener with the system
      */
     public RecordingMonitor(Function<SystemListener, Cancellable> listen) {
-        listener = JfrEvents.canRecord() ? Switch.start(listen) : null;
+        registration = JfrEvents.canRecord() ? Switch.start(listen) : () -> {};
     }
 
     @Override
     public void close() {
-        if (listener != null) {
-            Switch.stop(listener);
-        }
+        registration.cancel();
     }
 
     /** A separate class, so that it isn't loaded if {@code jdk.jfr} is missing. */
@@ -41,17 +39,11 @@ public final class RecordingMonitor implements AutoCloseable {
             this.listen = listen;
         }
 
-        static Object start(Function<SystemListener, Cancellable> listen) {
+        static Cancellable start(Function<SystemListener, Cancellable> listen) {
             var created = new Switch(listen);
             // Registration takes a few milliseconds, which should not delay the system's startup.
             Thread.ofVirtual().name("casty-recording").start(created::start);
-            return created;
-        }
-
-        static void stop(Object listener) {
-            if (listener instanceof Switch known) {
-                known.stop();
-            }
+            return created::stop;
         }
 
         private synchronized void start() {

@@ -80,12 +80,7 @@ public record RetryPolicy(
     public static boolean aborts(Object message, ActorType<?, ?> type, Throwable failure) {
         return OutcomeCodec.decodeRefusal(failure) != null
                 || type.isRefusal(failure) && !(message instanceof CallResult)
-                || EXTERNAL.forHandlerOf(message, type).aborts(failure);
-    }
-
-    /** Returns this policy with the {@code @Retry} settings of an actor type's handler for a message. */
-    public RetryPolicy forHandlerOf(Object message, ActorType<?, ?> type) {
-        return with(settingsOf(message, type));
+                || EXTERNAL.with(settingsOf(message, type)).aborts(failure);
     }
 
     /** Returns this policy with its backoff, but without a limit of attempts or time. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,15 +113,16 @@ public final class SystemListeners implements SystemListener {
     }
 
     public synchronized Cancellable add(SystemListener listener) {
-        var registration = new Registration(Objects.requireNonNull(listener, "listener"));
+        Objects.requireNonNull(listener, "listener");
+        // Makes cancellation idempotent, which matters if the same listener was added twice.
+        var isRemoved = new AtomicBoolean();
         change(Stream.concat(all.stream(), Stream.of(listener)).toList());
-        return () -> remove(registration);
+        return () -> remove(listener, isRemoved);
     }
 
-    private synchronized void remove(Registration registration) {
+    private synchronized void remove(SystemListener listener, AtomicBoolean isRemoved) {
         var remaining = new ArrayList<>(all);
-        if (!registration.removed && remaining.remove(registration.listener)) {
-            registration.removed = true;
+        if (!isRemoved.getAndSet(true) && remaining.remove(listener)) {
             change(remaining);
         }
     }
@@ -156,16 +158,6 @@ public final class SystemListeners implements SystemListener {
         return scheduler != null && Stream.of(listeners).allMatch(MessageListener::sampled)
                 ? new MessageSampler(scheduler)
                 : null;
-    }
-
-    /** Makes cancellation idempotent, which matters if the same listener was added twice. */
-    private static final class Registration {
-        private final SystemListener listener;
-        private boolean removed;
-
-        Registration(SystemListener listener) {
-            this.listener = listener;
-        }
     }
 
     private void notifyEach(Consumer<SystemListener> notification) {

@@ -140,10 +140,6 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     }
 
     /** Ends a call with an unknown outcome, as part of the current change. */
-    public void abandon(Call call) {
-        abandon(call, "an operator has dropped the call");
-    }
-
     public void abandon(Call call, String reason) {
         add(call.with(call.isOrphan(), StoredReply.none(reason)));
     }

@@ -48,18 +48,12 @@ final class ActorListings {
      */
     ActorListings(Set<ClassLoader> loaders, Collection<ActorTypes> provided) {
         this.loaders = loaders;
-        accesses.add(new OpenModules());
+        // Access to classes that aren't encapsulated: those on the class path and in open modules.
+        accesses.add(new ModuleAccess(MethodHandles.lookup()) {});
         provided.stream()
                 .filter(ModuleAccess.class::isInstance)
                 .map(ModuleAccess.class::cast)
                 .forEach(accesses::add);
-    }
-
-    /** Access to classes that aren't encapsulated: those on the class path and in open modules. */
-    private static final class OpenModules extends ModuleAccess {
-        OpenModules() {
-            super(MethodHandles.lookup());
-        }
     }
 
     /** Returns all types that can be enumerated. A jar without directory entries or a native image may have more. */

@@ -145,7 +145,7 @@ public final class PartRepairs {
         var call = pendingCall(parts, effect.id());
         if (call != null) {
             report(effect);
-            parts.calls().abandon(call);
+            parts.calls().abandon(call, "an operator has dropped the call");
             listener.callChanged(call.id());
         }
         return call != null;

@@ -66,7 +66,7 @@ public final class WakeUpPoller {
     public void start() {
         if (journal.wakesActors()) {
             expect(Long.MIN_VALUE);
-            gate.whenOpen(this::resume);
+            gate.whenOpen(this::scheduleNextPoll);
         }
     }
 
@@ -84,11 +84,7 @@ public final class WakeUpPoller {
         }
     }
 
-    private synchronized void resume() {
-        scheduleNextPoll();
-    }
-
-    private void scheduleNextPoll() {
+    private synchronized void scheduleNextPoll() {
         var waiting = timer;
         if (waiting != null) {
             waiting.cancel();
