@@ -22,7 +22,6 @@ import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.host.MarkedFeature;
-import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
@@ -37,7 +36,6 @@ import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
@@ -79,8 +77,7 @@ import org.jspecify.annotations.Nullable;
  * are thread-safe, and most of them send a {@link SystemMessage}. Unless noted otherwise, everything else, including
  * the collaborators, runs on the actor's thread and needs no locks.
  */
-public final class Cell extends ScheduledCell
-        implements Repetition.Source, CellContext, HostedActor, TurnHost, Watcher {
+public final class Cell extends ScheduledCell implements CellContext, HostedActor, TurnHost, Watcher {
     private static final VarHandle STOP_REQUESTED;
 
     static {
@@ -707,12 +704,6 @@ public final class Cell extends ScheduledCell
     @Override
     public long retentionMillis() {
         return type().requestRetention().toMillis();
-    }
-
-    @Override
-    public Repetition repetition() {
-        var way = input().way();
-        return way == Way.CALL ? Repetition.CALLED : way.isRetried() ? Repetition.RETRIED : Repetition.NONE;
     }
 
     @Override

@@ -381,8 +381,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
 
     @Override
     default boolean owesReply(StoredReplyTo request) {
-        var persistence = cell().isHolding() && cell().isAlive() ? cell().persistence() : null;
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        var parts = cell().isHolding() && cell().isAlive() ? cell().partsIfAny() : null;
         return parts != null && parts.hasRequests() && parts.requests().pending(request) != null;
     }
 
@@ -460,8 +459,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default int openCalls() {
         var cell = cell();
         cell.checkOwnThread("openCalls");
-        var persistence = cell.persistence();
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        var parts = cell.partsIfAny();
         boolean isHandlingResult = !cell.isMarked(Marks.IN_HOOK) && cell.current() instanceof CallResult;
         return parts == null || !parts.hasCalls() ? 0 : parts.calls().countOwn() - (isHandlingResult ? 1 : 0);
     }

@@ -147,9 +147,8 @@ final class CellEffects implements EffectHost {
 
     /** Continues the work that the state contains, after a start, a restart or a merge. */
     static void start(Cell cell) {
-        var persistence = cell.persistence();
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (persistence != null && parts != null && parts.hasEffects()) {
+        var parts = cell.partsIfAny();
+        if (parts != null && parts.hasEffects()) {
             cell.environment().effects().wakeControl().activated(cell.path());
             reportPendingWork(cell);
             of(cell).started();
@@ -170,11 +169,8 @@ final class CellEffects implements EffectHost {
         if (cell.type().events() != null && cell.plan().durable()) {
             emitter(cell); // creates the effects, which end the stream
         }
-        var persistence = cell.persistence();
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (persistence != null
-                && parts != null
-                && (parts.hasRequests() || cell.instanceIfAny() instanceof SagaActor)) {
+        var parts = cell.partsIfAny();
+        if (parts != null && (parts.hasRequests() || cell.instanceIfAny() instanceof SagaActor)) {
             of(cell); // a start or stop hook runs without the effects, which end the requests
         }
         if (cold.effects != null) {
@@ -213,11 +209,8 @@ final class CellEffects implements EffectHost {
 
     /** Reports to the top-level ancestor whether this actor's reminders or deliveries will reactivate it. */
     private static void reportPendingWork(Cell cell) {
-        var persistence = cell.persistence();
-        var parts = persistence == null || cell.parent() == null
-                ? null
-                : persistence.state().partsIfAny();
-        if (parts != null) {
+        var parts = cell.partsIfAny();
+        if (parts != null && cell.parent() != null) {
             Children.of(StoredSpecs.rootOf(cell)).setPendingWork(cell.path(), parts.hasPendingWork());
             if (parts.hasReminders()) {
                 reportReminders(cell, parts.hasPendingReminder());

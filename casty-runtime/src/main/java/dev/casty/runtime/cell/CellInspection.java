@@ -51,7 +51,7 @@ public record CellInspection(
         var cold = actor.coldIfAny();
         var instance = actor.instanceIfAny();
         var type = actor.type().state();
-        var persistence = actor.persistence();
+
         var timers = cold == null ? null : cold.timers;
         var stash = cold == null ? null : cold.stash;
         return new CellInspection(
@@ -61,8 +61,7 @@ public record CellInspection(
                 type == null || instance == null
                         ? List.of()
                         : StateDisplay.withEvents(
-                                StateDisplay.of(type, instance, actor.type().sensitive()),
-                                persistence == null ? null : persistence.state().partsIfAny()),
+                                StateDisplay.of(type, instance, actor.type().sensitive()), actor.partsIfAny()),
                 stateNoteOf(actor, instance));
     }
 

@@ -102,17 +102,8 @@ public final class CellRepairs {
 
     private static CompletableFuture<String> commit(ActorEffects effects) {
         var committed = new CompletableFuture<String>();
-        effects.commit(new DeferredEffect() {
-            @Override
-            public void release() {
-                committed.complete("");
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                committed.complete(Descriptions.describe(cause));
-            }
-        });
+        effects.commit(DeferredEffect.of(
+                () -> committed.complete(""), (reason, cause) -> committed.complete(Descriptions.describe(cause))));
         return committed;
     }
 

@@ -99,6 +99,9 @@ final class ColdFields {
 
     volatile boolean leavesTombstone;
 
+    /** Whether the actor's stop is complete except for the acknowledgments of its last entries. */
+    boolean stopAwaitsJournal;
+
     /** Whether the passivation in progress is the stop of a keyed actor. */
     boolean isKeyedStop;
 

@@ -137,15 +137,8 @@ final class DeathWatch {
 
     private static void cancel(Cell cell, Notice notice) {
         if (cell.isHolding() && !notice.isCanceled) {
-            cell.hold(new DeferredEffect() {
-                @Override
-                public void release() {}
-
-                @Override
-                public void refuse(String reason, Throwable cause) {
-                    notice.restore(); // the state that no longer needed it has been rolled back
-                }
-            });
+            // The notice returns if the state that no longer needed it is rolled back.
+            cell.hold(DeferredEffect.of(() -> {}, (reason, cause) -> notice.restore()));
         }
         notice.isCanceled = true;
     }

@@ -124,7 +124,7 @@ final class Dormancy {
             return false;
         }
         var persistence = cell.persistence();
-        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        var parts = cell.partsIfAny();
         CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
         cell.beginRetirement();
         if (persistence != null && parts != null && parts.isExpiredTombstone()) {

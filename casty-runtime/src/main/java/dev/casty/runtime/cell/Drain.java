@@ -50,17 +50,7 @@ public final class Drain {
 
     /** The messages that a durable actor has sent wait for its journal. */
     private void countDownAfterCommit(Cell actor) {
-        actor.afterOwnCommit(new DeferredEffect() {
-            @Override
-            public void release() {
-                countDown();
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                countDown();
-            }
-        });
+        actor.afterOwnCommit(DeferredEffect.of(this::countDown, (reason, cause) -> countDown()));
     }
 
     private void countDown() {

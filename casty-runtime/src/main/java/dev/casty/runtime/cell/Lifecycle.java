@@ -298,7 +298,7 @@ final class Lifecycle {
             if (persistence == null || persistence.isSettled()) {
                 terminateUnlessPassivating(cell);
             } else {
-                persistence.setAwaitedByStop(true);
+                cell.cold().stopAwaitsJournal = true;
             }
         }
     }
@@ -324,8 +324,8 @@ final class Lifecycle {
             return;
         }
         cell.writeRejected(cell.turn().settle(cell.instanceIfAny()));
-        if (persistence.isAwaitedByStop() && persistence.isSettled()) {
-            persistence.setAwaitedByStop(false);
+        if (cell.cold().stopAwaitsJournal && persistence.isSettled()) {
+            cell.cold().stopAwaitsJournal = false;
             terminateUnlessPassivating(cell);
         }
     }

@@ -14,9 +14,10 @@ import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.cell.spawn.WritableFactory;
-import dev.casty.runtime.durable.AbandonedInstance;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
@@ -213,6 +214,12 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         return plan.durable() && persistence() != null;
     }
 
+    /** Returns null unless the actor has a loaded state with parts. */
+    final @Nullable StateParts partsIfAny() {
+        var persistence = persistence();
+        return persistence == null ? null : persistence.state().partsIfAny();
+    }
+
     /** The actor must have a {@link #persistence}. */
     final Turn turn() {
         return Objects.requireNonNull(cold().turn, "turn");
@@ -327,7 +334,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         var persistence = persistence();
         if (effect instanceof HeldReply reply && reply.ask().hasLostChange()) {
             effect.refuse(
-                    "its reply may depend on a lost change", new IllegalStateException(AbandonedInstance.LOST_CHANGE));
+                    "its reply may depend on a lost change", new IllegalStateException(StaleInstanceGuard.LOST_CHANGE));
         } else if (persistence != null && plan.durable() && !hasPassivated()) {
             persistence.effects().afterCallback(effect);
         } else {
@@ -363,7 +370,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     @Override
     public final boolean awaitBriefly(BooleanSupplier done) {
         var persistence = persistence();
-        return persistence == null || persistence.helpWrite(done)
+        return persistence == null || persistence.journal().help(done)
                 ? environment.dispatcher().awaitBriefly(done)
                 : done.getAsBoolean();
     }

@@ -102,18 +102,9 @@ public final class Revalidation {
         }
         var cold = cell.cold();
         cold.finishingContinuations++;
-        cell.afterOwnCommit(new DeferredEffect() {
-            @Override
-            public void release() {
-                // Another thread only reaches the barrier after this activation has ended.
-                cell.enqueue(new Barrier(() -> cold.finishingContinuations--));
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                release();
-            }
-        });
+        // Another thread only reaches the barrier after this activation has ended.
+        Runnable finish = () -> cell.enqueue(new Barrier(() -> cold.finishingContinuations--));
+        cell.afterOwnCommit(DeferredEffect.of(finish, (reason, cause) -> finish.run()));
     }
 
     static void requestIfInDoubt(Cell cell) {

@@ -392,8 +392,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     private boolean isReadyToPassivate() {
-        var persistence = persistence();
-        return is(CellState.PASSIVATING) && (persistence == null || !persistence.isAwaitedByStop());
+        return is(CellState.PASSIVATING) && !cold().stopAwaitsJournal;
     }
 
     /** Once the cell is idle, each later sender reactivates it or forwards its own message. */

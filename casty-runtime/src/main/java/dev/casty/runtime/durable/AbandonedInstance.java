@@ -9,11 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An instance whose fields are no longer written, although a callback that still has to reply refers to it. If that changes
  * the fields, its reply must fail. Thread-safe.
  */
-public final class AbandonedInstance implements BooleanSupplier {
-    public static final String LOST_CHANGE =
-            "a callback modified fields of an instance that had been restarted or stopped, so the changes are lost."
-                    + " Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
-
+final class AbandonedInstance implements BooleanSupplier {
     final Object instance;
     private final Supplier<byte @Nullable []> encoder;
     private byte @Nullable [] encoding;

@@ -17,7 +17,6 @@ import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +48,6 @@ public final class Persistence {
     /** Whether the state was deleted without leaving a tombstone. */
     private boolean deleted;
 
-    private boolean isAwaitedByStop;
     private volatile boolean wasErased;
 
     public Persistence(
@@ -404,11 +402,6 @@ public final class Persistence {
         return new Ownership(journal(), appender.key);
     }
 
-    /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
-    public boolean helpWrite(BooleanSupplier done) {
-        return journal().help(done);
-    }
-
     // ---- settling
 
     /** Releases or rejects the waiting effects. Returns a write failure the first time it is seen, else null. */
@@ -432,14 +425,5 @@ public final class Persistence {
     public boolean isSettled() {
         snapshots.reset();
         return effects.isSettled();
-    }
-
-    /** Whether the actor's stop is complete except for the acknowledgements of its last entries. */
-    public boolean isAwaitedByStop() {
-        return isAwaitedByStop;
-    }
-
-    public void setAwaitedByStop(boolean isAwaited) {
-        isAwaitedByStop = isAwaited;
     }
 }

@@ -3,8 +3,9 @@ package dev.casty.runtime.durable;
 import dev.casty.Behavior;
 import dev.casty.spi.Restored;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Confined to the actor's thread.
  */
 public final class StaleInstanceGuard {
+    public static final String LOST_CHANGE =
+            "a callback modified fields of an instance that had been restarted or stopped, so the changes are lost."
+                    + " Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
+
     private final PersistentActor actor;
     private final LoadedState state;
     /** The stale instance whose callback is running, or null. */
@@ -44,14 +49,17 @@ public final class StaleInstanceGuard {
      * @return the error to report if the callback has modified the instance, otherwise null
      */
     public @Nullable IllegalStateException run(ActorInstance stale, Runnable body) {
-        var isModified = new AtomicBoolean();
+        var encoder = state.decode(List.of());
+        // So that the callback can't expose rolled-back values.
+        ignoring(() -> encoder.copy(actor.instance(), stale.instance()));
+        var before = encoder.encodeAll(stale.instance(), stale.behaviors());
         running = stale;
         try {
-            ignoring(() -> isModified.set(stale.isModifiedBy(body, actor.instance(), state.decode(List.of()))));
+            ignoring(body);
         } finally {
             running = null;
         }
-        if (!isModified.get()) {
+        if (Arrays.equals(before, encoder.encodeAll(stale.instance(), stale.behaviors()))) {
             return null;
         }
         return new IllegalStateException("a callback of " + actor.path()
@@ -64,8 +72,8 @@ public final class StaleInstanceGuard {
         return state.decode(List.of()).recreate(instance, behavior);
     }
 
-    /** Begins to watch the actor's instance, whose fields are no longer written. */
-    public AbandonedInstance abandon() {
+    /** Begins to watch the actor's instance, whose fields are no longer written. The result tells whether they have changed. */
+    public BooleanSupplier abandon() {
         var instance = actor.instance();
         var known = abandoned.get();
         if (known == null || known.instance != instance) {

@@ -15,9 +15,6 @@ public interface TurnHost extends PersistentActor, Receiver {
 
     EventBus events();
 
-    /** Returns the way in of the current message. */
-    Input input();
-
     /** Calls the handler for a message, and neither commits nor supervises. */
     Ending invoke(Input input);
 

@@ -1,5 +1,7 @@
 package dev.casty.runtime.actor.host;
 
+import java.util.function.BiConsumer;
+
 /**
  * An outgoing action of an actor, such as a send, an ask or a reply, that is held back until the actor's earlier
  * changes are durable.
@@ -7,14 +9,21 @@ package dev.casty.runtime.actor.host;
 public interface DeferredEffect {
     /** Returns an effect that runs a task, and that no caller waits for if it is refused. */
     static DeferredEffect of(Runnable task) {
+        return of(task, (reason, cause) -> {});
+    }
+
+    /** Returns an effect that runs one task if it is released, and the other if it is refused. */
+    static DeferredEffect of(Runnable onRelease, BiConsumer<String, Throwable> onRefusal) {
         return new DeferredEffect() {
             @Override
             public void release() {
-                task.run();
+                onRelease.run();
             }
 
             @Override
-            public void refuse(String reason, Throwable cause) {}
+            public void refuse(String reason, Throwable cause) {
+                onRefusal.accept(reason, cause);
+            }
         };
     }
 

@@ -18,6 +18,9 @@ public interface Receiver extends ActorEndpoint, EffectHolder {
     @Nullable
     Object current();
 
+    /** Returns the way in of the current message. */
+    Input input();
+
     /** Releases an effect once the actor's changes so far, and those of a running handler, are durable. */
     void afterCommit(DeferredEffect effect);
 

@@ -15,7 +15,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
-import dev.casty.runtime.durable.AbandonedInstance;
+import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectHost;
@@ -362,7 +362,7 @@ final class RequestReceiver {
                 ? new Answer(
                         new RequestStatus(
                                 RequestStatus.Kind.NO_REPLY,
-                                activation.path + " has no reply, because " + AbandonedInstance.LOST_CHANGE),
+                                activation.path + " has no reply, because " + StaleInstanceGuard.LOST_CHANGE),
                         null)
                 : answer;
         var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, checked)));

@@ -5,11 +5,12 @@ import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
-import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.CurrentWay;
+import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
 import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
@@ -276,13 +277,13 @@ final class Coordinator implements TransactionTarget {
 
     /** A transaction outlasts the rollback of the handler that runs it. */
     private void checkCaller() {
-        var repetition = Repetition.current();
-        if (repetition == Repetition.CALLED) {
+        var way = CurrentWay.get();
+        if (way == Way.CALL) {
             throw new IllegalStateException(
                     "the transaction was aborted, because a durable actor must not run it in the handler of a call,"
                         + " whose caller takes a failure to mean that nothing has changed: run it in a saga's step, or"
                         + " in an actor that is not durable");
-        } else if (repetition == Repetition.RETRIED && !attempt.hasId()) {
+        } else if (way.isRetried() && !attempt.hasId()) {
             throw new IllegalStateException(
                     "the transaction was aborted, because the handler that runs it may be repeated: use once(id), with"
                         + " ctx.deliveryId(), ctx.requestId(), ctx.reminderTime() or the event's position in the id");

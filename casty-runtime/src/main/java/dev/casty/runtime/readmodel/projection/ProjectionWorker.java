@@ -1,7 +1,7 @@
 package dev.casty.runtime.readmodel.projection;
 
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.actor.host.Repetition;
+import dev.casty.runtime.actor.turn.CurrentWay;
 import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
@@ -161,11 +161,11 @@ final class ProjectionWorker {
             applied++;
             failures.handling(last);
             LogStore.Handling handling;
-            Repetition.enter();
+            CurrentWay.enterEffect();
             try {
                 handling = handler.handle(partitions, record, connection);
             } finally {
-                Repetition.leave();
+                CurrentWay.leave();
             }
             if (!(handling instanceof LogStore.Handling.Applied)) {
                 last = previous;

@@ -358,22 +358,11 @@ public final class Activation {
     public DeferredEffect deadLetter(String receiver, Object message, String reason) {
         var event = new SystemEvent.DeadLetter(receiver, message, reason);
         var actorClass = type().actorClass();
-        return new DeferredEffect() {
-            @Override
-            public void release() {
-                system.events().publishDeadEffect(event, actorClass);
-            }
-
+        return DeferredEffect.of(() -> system.events().publishDeadEffect(event, actorClass), (why, cause) -> {
             // The write may have succeeded nonetheless, and no later activation would report the dead letter.
-            @Override
-            public void refuse(String why, Throwable cause) {
-                system.events()
-                        .warn(
-                                actorClass,
-                                Descriptions.name(message) + " for " + receiver + " may have been dead-lettered: "
-                                        + reason + ". That is unconfirmed, because " + why + ". Check the effects of "
-                                        + path);
-            }
-        };
+            var text = Descriptions.name(message) + " for " + receiver + " may have been dead-lettered: " + reason
+                    + ". That is unconfirmed, because " + why + ". Check the effects of " + path;
+            system.events().warn(actorClass, text);
+        });
     }
 }

@@ -2,9 +2,8 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Failing;
-import dev.casty.runtime.time.Clock;
-import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +28,7 @@ final class FailureRegistry {
     /** The interval between two reports doubles up to about an hour. */
     private static final int MAX_DOUBLINGS = 6;
 
-    private final Clock clock;
-    private final Scheduler scheduler;
-    private final Executor callbacks;
+    private final Platform platform;
     private final EventBus events;
     private final Set<FailureTracker> actors = new LinkedHashSet<>();
 
@@ -49,10 +45,8 @@ final class FailureRegistry {
     /** Only an evicted actor has a size. Its effects still count as stuck, because it will return for their retries. */
     private record Retained(FailureTracker failures, long bytes, long expiryNanos) {}
 
-    FailureRegistry(Clock clock, Scheduler scheduler, Executor callbacks, EventBus events) {
-        this.clock = clock;
-        this.scheduler = scheduler;
-        this.callbacks = callbacks;
+    FailureRegistry(Platform platform, EventBus events) {
+        this.platform = platform;
         this.events = events;
         log = new StuckEffectLog(events);
     }
@@ -91,7 +85,7 @@ final class FailureRegistry {
 
     /** Returns the stuck effects, oldest first. */
     List<StuckEffect> stuck() {
-        long now = clock.nanoTime();
+        long now = platform.clock().nanoTime();
         return snapshot().stream()
                 .flatMap(actor -> actor.all().stream()
                         .filter(each -> now - each.attempts().sinceNanos() >= STUCK_NANOS)
@@ -108,12 +102,13 @@ final class FailureRegistry {
 
     private synchronized void scheduleCheck() {
         if (check == null && (!actors.isEmpty() || !retained.isEmpty() || log.isOpen()) && !isClosed) {
-            check = scheduler.schedule(CHECK_NANOS, () -> callbacks.execute(this::report));
+            check = platform.scheduler()
+                    .schedule(CHECK_NANOS, () -> platform.callbacks().execute(this::report));
         }
     }
 
     private void report() {
-        long now = clock.nanoTime();
+        long now = platform.clock().nanoTime();
         retained.forEach((path, each) -> {
             if (now - each.expiryNanos() > 0 && retained.remove(path, each)) {
                 evictedBytes.addAndGet(-each.bytes());

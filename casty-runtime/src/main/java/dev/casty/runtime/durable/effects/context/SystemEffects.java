@@ -80,7 +80,7 @@ public final class SystemEffects {
         this.events = events;
         this.wakeControl = wakeControl;
         retentionClock = new RetentionClock(platform.clock());
-        registry = new FailureRegistry(platform.clock(), platform.scheduler(), platform.callbacks(), events);
+        registry = new FailureRegistry(platform, events);
         waitingSagas = new WaitingSagas(platform.clock());
         attemptsInFlight = new HandoverCache<>(platform.clock());
         holdCheck = wakeControl.isOpen()
