@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.behavior.Stash;
+import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
@@ -40,6 +41,7 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.TurnHost;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -173,6 +175,9 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
                 return;
             }
             HandlerInvoker.warnIfBypassed(this, element);
+            if (UnfinishedWork.owesReplies(this)) {
+                turn().commitCallbacks(instance);
+            }
         }
         if (instance == null) {
             Dormancy.handle(this, element);
@@ -660,6 +665,16 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public void reload(Throwable cause) {
         inHook(() -> Lifecycle.reload(this, cause));
+    }
+
+    @Override
+    public boolean owesRepliesFromMemory() {
+        return UnfinishedWork.has(this, Work.OWED_REPLY) || UnfinishedWork.has(this, Work.UNSTORED_REPLY_TO);
+    }
+
+    @Override
+    public void failOwedReplies() {
+        UnfinishedWork.forEachOwedReply(this, StaleInstanceGuard::refuse, StoredReplyTo::markLostChange);
     }
 
     @Override

@@ -333,8 +333,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     private void afterCallback(DeferredEffect effect) {
         var persistence = persistence();
         if (effect instanceof HeldReply reply && reply.ask().hasLostChange()) {
-            effect.refuse(
-                    "its reply may depend on a lost change", new IllegalStateException(StaleInstanceGuard.LOST_CHANGE));
+            StaleInstanceGuard.refuse(effect);
         } else if (persistence != null && plan.durable() && !hasPassivated()) {
             persistence.effects().afterCallback(effect);
         } else {

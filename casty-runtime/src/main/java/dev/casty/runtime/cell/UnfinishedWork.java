@@ -1,5 +1,7 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.event.LossLog.Source;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -146,18 +148,27 @@ final class UnfinishedWork {
         }
     }
 
+    /** Whether a callback may change the instance of a durable actor, and then reply. */
+    static boolean owesReplies(Cell cell) {
+        return cell.hasDurableState()
+                && cell.instanceIfAny() != null
+                && (has(cell, Work.OWED_REPLY) || has(cell, Work.REPLY_TO));
+    }
+
     /** Called when the instance's fields are no longer written. A reply that it owes fails if a callback changes them. */
     static void guardReplies(Cell cell) {
-        if (cell.hasDurableState()
-                && cell.instanceIfAny() != null
-                && (has(cell, Work.OWED_REPLY) || has(cell, Work.REPLY_TO))) {
+        if (owesReplies(cell)) {
             var abandoned = cell.turn().persistence().staleInstanceGuard().abandon();
-            var owed = cell.cold().owedReplies;
-            if (owed != null) {
-                owed.guard(abandoned);
-            }
-            CellEffects.ifPresent(cell, effects -> effects.guardReplies(abandoned));
+            forEachOwedReply(cell, ask -> ask.guard(abandoned), handle -> handle.guard(abandoned));
         }
+    }
+
+    static void forEachOwedReply(Cell cell, Consumer<Ask> forAsk, Consumer<StoredReplyTo> forRequest) {
+        var owed = cell.cold().owedReplies;
+        if (owed != null) {
+            owed.all().forEach(forAsk);
+        }
+        CellEffects.ifPresent(cell, effects -> effects.forEachReplyTo(forRequest));
     }
 
     /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */

@@ -35,7 +35,7 @@ enum Work {
     WATCH(WAIT, PIN, REPORT, CARRY, END),
     CHILD(WAIT, PIN, END, CARRY, END);
 
-    /** What a departure does about one kind of work. */
+    /** The way in which a departure treats one kind of work. */
     enum Treatment {
         /** It waits for the work, within its own time limit. */
         WAIT,

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Turn} has collected besides its changes to the state and its outgoing effects. Most turns collect nothing, so
+ * The actions that a {@link Turn} has collected in addition to its changes and its outgoing effects. Most turns collect nothing, so
  * this is created on first use. Confined to the actor's thread.
  *
  * <p>After the turn, it waits for the journal like an effect, so that a rejected write undoes the actions too.

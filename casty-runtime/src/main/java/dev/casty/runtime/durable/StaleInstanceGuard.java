@@ -1,11 +1,11 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.Behavior;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.spi.Restored;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StaleInstanceGuard {
     public static final String LOST_CHANGE =
-            "a callback modified fields of an instance that had been restarted or stopped, so the changes are lost."
-                    + " Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
+            "a callback modified fields of an instance that was restarted, stopped or rolled back, so the changes are"
+                    + " lost. Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
 
     private final PersistentActor actor;
     private final LoadedState state;
@@ -23,7 +23,7 @@ public final class StaleInstanceGuard {
     private @Nullable ActorInstance running;
 
     /** The latest instance that was abandoned with unanswered asks, for as long as they refer to it. */
-    private WeakReference<@Nullable AbandonedInstance> abandoned = new WeakReference<>(null);
+    private WeakReference<@Nullable WatchedInstance> abandoned = new WeakReference<>(null);
 
     StaleInstanceGuard(PersistentActor actor, LoadedState state) {
         this.actor = actor;
@@ -72,14 +72,23 @@ public final class StaleInstanceGuard {
         return state.decode(List.of()).recreate(instance, behavior);
     }
 
-    /** Begins to watch the actor's instance, whose fields are no longer written. The result tells whether they have changed. */
-    public BooleanSupplier abandon() {
+    /** Fails a reply that may depend on a lost change. */
+    public static void refuse(DeferredEffect reply) {
+        reply.refuse("its reply may depend on a lost change", new IllegalStateException(LOST_CHANGE));
+    }
+
+    public WatchedInstance watch() {
         var instance = actor.instance();
+        var encoder = state.decode(List.of());
+        var behaviors = actor.behaviors();
+        return new WatchedInstance(instance, () -> encoder.encodeAll(instance, behaviors));
+    }
+
+    /** Watches the actor's instance, whose fields are no longer written. */
+    public WatchedInstance abandon() {
         var known = abandoned.get();
-        if (known == null || known.instance != instance) {
-            var encoder = state.decode(List.of());
-            var behaviors = actor.behaviors();
-            known = new AbandonedInstance(instance, () -> encoder.encodeAll(instance, behaviors));
+        if (known == null || known.instance != actor.instance()) {
+            known = watch();
             abandoned = new WeakReference<>(known);
         }
         return known;
@@ -91,7 +100,10 @@ public final class StaleInstanceGuard {
         if (known == null) {
             code.run();
         } else {
-            known.ignoring(code);
+            known.ignoring(() -> {
+                code.run();
+                return true;
+            });
         }
     }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * valid. A failure leaves the instance to supervision, and nothing is written from it any more.
  */
 public final class Turn {
-    /** What an action concerns, as far as a rollback has to tell. */
+    /** The kinds of action that a rollback treats differently. */
     public enum Target {
         /** A timer or a child, whose handle may be in a field that no rollback restores. */
         HANDLE,
@@ -155,6 +155,8 @@ public final class Turn {
         input.complete(actor, ending);
         if (!isInTransaction()) {
             commit();
+        } else if (ending instanceof Ending.Returned && actor.actorType().mayHoldDerivedState()) {
+            cantUndo(); // unlike a handler that refuses, this one can't know that it must leave those fields alone
         }
     }
 
@@ -230,6 +232,18 @@ public final class Turn {
             }
         }
         return persistence.settle();
+    }
+
+    /** Commits what callbacks have changed since the last turn, so that the next turn's rollback can't take it back. */
+    public void commitCallbacks(@Nullable Object instance) {
+        effects().begin();
+        try {
+            persistence.append(ifCurrent(instance), Intents.NONE);
+        } catch (RuntimeException e) {
+            // The next turn finds the same change, and fails.
+            effects().discard(e);
+        }
+        finish();
     }
 
     /** Called after the stop hook, whose write is the last one that can include a snapshot. */
@@ -405,8 +419,7 @@ public final class Turn {
         }
         boolean mayHoldDerivedState = actor.actorType().mayHoldDerivedState();
         boolean hadChanged = persistence.restoreFields(actor::restoreBehaviors);
-        boolean isStale =
-                mayHoldDerivedState && (hadChanged || !isRefusal && effects().hasHeld());
+        boolean isStale = mayHoldDerivedState && hadChanged;
         if (intents != null) {
             intents.discardWrites();
             if (hadChanged || !isRefusal || undoesEveryAction()) {
@@ -484,16 +497,20 @@ public final class Turn {
 
     /** Undoes a transaction that has not been prepared. {@link #endTransaction} must follow. */
     public void rollBackTransaction(Throwable cause) {
-        try {
-            restore(cause, false);
-        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
-            staleCause = cause;
-        }
-        if (staleCause == null) {
+        if (!collected().isIrreversible && tryToRestore(cause)) {
             finish();
         } else {
             fail(cause);
             staleCause = cause;
+        }
+    }
+
+    private boolean tryToRestore(Throwable cause) {
+        try {
+            restore(cause, false);
+            return staleCause == null;
+        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
+            return false;
         }
     }
 

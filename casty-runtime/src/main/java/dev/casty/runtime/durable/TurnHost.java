@@ -39,4 +39,10 @@ public interface TurnHost extends PersistentActor, Receiver {
 
     /** Reads the state again after the journal has dropped an entry, and restores it into the running instance. */
     void reload(Throwable cause);
+
+    /** Whether a caller waits for a reply that only a callback or a field in memory can give. */
+    boolean owesRepliesFromMemory();
+
+    /** Fails the replies that callbacks have yet to give, because a rollback undoes a change that one of them has made. */
+    void failOwedReplies();
 }

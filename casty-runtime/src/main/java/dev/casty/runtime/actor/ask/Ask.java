@@ -174,7 +174,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     }
 
     /** Makes a deferred reply depend on a check of the instance that has deferred it, unless it already has one. */
-    final void guard(BooleanSupplier hasLostChange) {
+    public final void guard(BooleanSupplier hasLostChange) {
         if (answer instanceof ActorType<?, ?> type) {
             answer = new Guarded(type, hasLostChange);
             defer(); // publishes it

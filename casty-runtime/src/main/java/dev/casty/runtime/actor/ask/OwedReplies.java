@@ -2,7 +2,6 @@ package dev.casty.runtime.actor.ask;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Tracks the asks that an actor will answer after their handlers have returned. Thread-safe. */
@@ -22,7 +21,9 @@ public final class OwedReplies {
 
     /** Whether every ask has been answered or has timed out. */
     public synchronized boolean isEmpty() {
-        purge();
+        while (!unanswered.isEmpty() && isOver(unanswered.getLast())) {
+            unanswered.removeLast();
+        }
         return unanswered.isEmpty();
     }
 
@@ -32,9 +33,9 @@ public final class OwedReplies {
         return unanswered.stream().anyMatch(ReceivedAsk.class::isInstance);
     }
 
-    /** See {@link Ask#guard}. */
-    public synchronized void guard(BooleanSupplier hasLostChange) {
-        unanswered.forEach(each -> each.guard(hasLostChange));
+    public synchronized List<Ask> all() {
+        purge();
+        return List.copyOf(unanswered);
     }
 
     /** Removes and returns the unanswered asks that match. */
@@ -46,6 +47,10 @@ public final class OwedReplies {
     }
 
     private void purge() {
-        unanswered.removeIf(ask -> ask.isDone() || ask.nanosLeft() <= 0);
+        unanswered.removeIf(OwedReplies::isOver);
+    }
+
+    private static boolean isOver(Ask ask) {
+        return ask.isDone() || ask.nanosLeft() <= 0;
     }
 }

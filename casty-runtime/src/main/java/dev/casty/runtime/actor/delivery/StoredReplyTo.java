@@ -71,6 +71,10 @@ public final class StoredReplyTo implements ReplyTo<Object> {
         }
     }
 
+    public void markLostChange() {
+        guard = () -> true;
+    }
+
     public boolean hasLostChange() {
         var check = guard;
         return check != null && check.getAsBoolean();

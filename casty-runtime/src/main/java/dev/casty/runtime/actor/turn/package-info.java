@@ -1,5 +1,5 @@
 /**
- * What a turn takes and yields: the ways in which a message arrives, the endings of its handler, and the rules that depend on the
+ * The inputs and results of a turn: the ways in which a message arrives, the endings of its handler, and the rules that depend on the
  * version of the defaults.
  */
 @NullMarked

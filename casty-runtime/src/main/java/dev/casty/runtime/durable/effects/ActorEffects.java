@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -166,10 +165,10 @@ public final class ActorEffects {
         return requests != null && requests.owesReplyFromMemory();
     }
 
-    /** See {@link StoredReplyTo#guard}. */
-    public void guardReplies(BooleanSupplier hasLostChange) {
+    /** Visits each {@code ReplyTo} of this activation that may be unanswered. */
+    public void forEachReplyTo(Consumer<StoredReplyTo> action) {
         if (requests != null) {
-            requests.guardReplies(hasLostChange);
+            requests.handles.forEach(action);
         }
     }
 

@@ -30,7 +30,6 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +62,7 @@ final class RequestReceiver {
     private final Set<Long> runningStages = new HashSet<>();
 
     /** The handles of this activation that may be unanswered. */
-    private final Deque<StoredReplyTo> handles = new ArrayDeque<>(0);
+    final Deque<StoredReplyTo> handles = new ArrayDeque<>(0);
 
     private @Nullable RequestMessage current;
 
@@ -102,10 +101,6 @@ final class RequestReceiver {
 
     private boolean isNeeded(StoredReplyTo handle) {
         return table.pending(handle) != null;
-    }
-
-    void guardReplies(BooleanSupplier hasLostChange) {
-        handles.forEach(each -> each.guard(hasLostChange));
     }
 
     /** Each new handle pays for checking two older ones, so that the finished ones don't pile up. */
@@ -358,14 +353,8 @@ final class RequestReceiver {
         if (holder != null && activation.host.isOnOwnThread() && activation.run(() -> answer(request, answer))) {
             return;
         }
-        var checked = request.hasLostChange()
-                ? new Answer(
-                        new RequestStatus(
-                                RequestStatus.Kind.NO_REPLY,
-                                activation.path + " has no reply, because " + StaleInstanceGuard.LOST_CHANGE),
-                        null)
-                : answer;
-        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, checked)));
+
+        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, answer)));
         if (holder == null) {
             effect.release();
         } else {
@@ -373,7 +362,8 @@ final class RequestReceiver {
         }
     }
 
-    private void answerInTurn(StoredReplyTo request, Answer answer) {
+    private void answerInTurn(StoredReplyTo request, Answer given) {
+        var answer = request.hasLostChange() ? none("has no reply, because " + StaleInstanceGuard.LOST_CHANGE) : given;
         boolean isStored = activation.run(() -> {
             try {
                 answer(request, answer);
@@ -438,6 +428,10 @@ final class RequestReceiver {
         return activation.deadLetter(activation.path, content, "a reply that can't be stored: " + reason);
     }
 
+    private Answer none(String reason) {
+        return new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, activation.path + " " + reason), null);
+    }
+
     RequestStatus noReply(Object message, String reason) {
         var text = activation.path + " has no reply to " + Descriptions.name(message) + ": " + reason;
         return new RequestStatus(RequestStatus.Kind.NO_REPLY, text);
@@ -483,8 +477,7 @@ final class RequestReceiver {
         for (var each : table.all()) {
             long expiryMillis = each.expiryAfterDeletion(expiry.retentionEndMillis());
             if (each.reply().isPending()) {
-                var text = activation.path + " deleted its state before it replied";
-                resolve(each, new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, text), null), expiryMillis);
+                resolve(each, none("deleted its state before it replied"), expiryMillis);
             } else if (expiryMillis != each.expiresMillis()) {
                 store(each.answered(each.reply(), expiryMillis));
             }

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.WatchedInstance;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
@@ -36,6 +37,9 @@ final class HeldState {
     private final List<Commit> staged = new ArrayList<>(1);
 
     private Phase phase = Phase.ENDED;
+
+    /** Null unless a callback of an earlier handler may change the fields during the hold. */
+    private @Nullable WatchedInstance watched;
 
     private enum Phase {
         RUNNING,
@@ -78,6 +82,9 @@ final class HeldState {
             return unavailable(e);
         }
         turn.beginTransaction();
+        watched = turn.actor().owesRepliesFromMemory()
+                ? persistence.staleInstanceGuard().watch()
+                : null;
         phase = Phase.RUNNING;
         return null;
     }
@@ -107,12 +114,16 @@ final class HeldState {
             throw new AssertionError(step + " in phase " + phase);
         }
         return switch (step) {
-            case Step.Handle(var content) -> asks.handle(content);
+            case Step.Handle(var content) -> changing(() -> asks.handle(content));
             case Step.Confirm() -> confirm();
             case Step.Prepare() -> prepare(() -> turn.prepare(staged::add));
-            case Step.PrepareAnswers() -> prepare(this::stageAnswers);
+            case Step.PrepareAnswers() -> changing(() -> prepare(this::stageAnswers));
             default -> StepResult.DONE;
         };
+    }
+
+    private StepResult changing(Supplier<StepResult> step) {
+        return watched == null ? step.get() : watched.ignoring(step);
     }
 
     // ---- preparing
@@ -217,12 +228,20 @@ final class HeldState {
 
     /** The turn is over already if a handler has failed, or if it has been rolled back to store the answers. */
     private void rollBack() {
+        beforeUndoingChanges();
         if (asks.handlersRun() > 0 && persistence.effects().isHolding()) {
             turn.rollBackTransaction(aborted());
         }
     }
 
+    private void beforeUndoingChanges() {
+        if (asks.handlersRun() > 0 && watched != null && watched.getAsBoolean()) {
+            turn.actor().failOwedReplies();
+        }
+    }
+
     private void dropEntries(JournalException cause) {
+        beforeUndoingChanges();
         phase = Phase.ENDED;
         staged.forEach(each -> each.receipt().failed(cause));
     }

@@ -20,6 +20,9 @@ final class Ledger {
 
     record Hire() {}
 
+    /** Changes only the transient sum. */
+    record Reserve(long cents) {}
+
     /** Delivers a booking that fails while the world is broken. */
     record Import() {}
 
@@ -47,6 +50,11 @@ final class Ledger {
             throw new Declined("overdrawn");
         }
         return sum;
+    }
+
+    @On
+    void reserve(Reserve order) {
+        sum -= order.cents();
     }
 
     @On

@@ -158,6 +158,22 @@ class RollbackTest {
     }
 
     @Test
+    void anAbortUndoesAChangeOfOnlyATransientField() {
+        World.run((simulation, world) -> {
+            var ledger = LedgerRef.of(simulation.system(), "1");
+            ledger.ask(new Ledger.Book(10));
+
+            assertThatThrownBy(() -> simulation.system().transaction(ledger).run(tx -> {
+                        ledger.within(tx).ask(new Ledger.Reserve(5));
+                        throw new Declined("no");
+                    }))
+                    .isInstanceOf(Declined.class);
+
+            assertThat(ledger.ask(new Ledger.Book(1))).isEqualTo(11);
+        });
+    }
+
+    @Test
     void aNewInstanceIsReportedOnlyIfItEndsWork() {
         try (var log = new CapturedLog()) {
             World.run((simulation, world) -> {

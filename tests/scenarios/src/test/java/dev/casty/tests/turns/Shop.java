@@ -15,7 +15,7 @@ import java.time.Duration;
 @Keyed("turn_shop")
 @Prefix("Shop")
 final class Shop {
-    /** What a handler does in addition to changing a field. */
+    /** The actions that a handler takes in addition to changing a field. */
     enum Action {
         NOTHING,
         SCHEDULE,

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that whatever a reply reveals survives a crash. */
 class UnstoredStateTest {
@@ -29,6 +31,12 @@ class UnstoredStateTest {
     record Balance() {}
 
     record Fail() {}
+
+    record Spend(long cents) {}
+
+    record Quote() {}
+
+    record CollectAndNotify() {}
 
     @Actor
     @Durable
@@ -68,7 +76,7 @@ class UnstoredStateTest {
         }
     }
 
-    @Actor
+    @Actor(refusals = Declined.class)
     @Durable
     @Keyed("turn_purse")
     @Prefix("Purse")
@@ -83,6 +91,24 @@ class UnstoredStateTest {
         @On
         CompletionStage<Long> collect(Collect order) {
             return world.bank.thenApply(credit -> cents += credit);
+        }
+
+        @On
+        CompletionStage<Long> collectAndNotify(CollectAndNotify order) {
+            return collect(new Collect()).thenCombine(world.mail, (balance, sent) -> balance);
+        }
+
+        @On
+        CompletionStage<Long> quote(Quote query) {
+            return world.bank;
+        }
+
+        @On
+        void spend(Spend order) {
+            cents -= order.cents();
+            if (cents < 0) {
+                throw new Declined("overdrawn");
+            }
         }
 
         @On
@@ -182,6 +208,66 @@ class UnstoredStateTest {
 
             assertThatThrownBy(() -> simulation.await(reply)).hasStackTraceContaining("the changes are lost");
             assertThat(purse(simulation).ask(new Balance())).isEqualTo(100);
+        });
+    }
+
+    /** Spends 10 cents in a transaction, during which the bank answers. */
+    private static void abortWhileTheBankAnswers(Simulation simulation, World world) {
+        simulation.runUntilIdle();
+        var purse = purse(simulation);
+        assertThatThrownBy(() -> simulation.system().transaction(purse).run(tx -> {
+                    purse.within(tx).ask(new Spend(10));
+                    world.bank.complete(20L);
+                    throw new Declined("no");
+                }))
+                .isInstanceOf(Declined.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefusalKeepsTheChangeOfACallbackThatHasYetToReply(boolean isOnce) {
+        World.run((simulation, world) -> {
+            var reply = isOnce
+                    ? purse(simulation).once("a").askAsync(new CollectAndNotify())
+                    : purse(simulation).askAsync(new CollectAndNotify());
+            simulation.runUntilIdle();
+            world.bank.complete(20L);
+
+            assertThatThrownBy(() -> purse(simulation).ask(new Spend(500))).isInstanceOf(Declined.class);
+            world.mail.complete(true);
+
+            assertThat(simulation.await(reply)).isEqualTo(120);
+            simulation.crash();
+            assertThat(purse(simulation).ask(new Balance())).isEqualTo(120);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theReplyOfACallbackFailsIfAnAbortUndoesItsChange(boolean isOnce) {
+        World.run((simulation, world) -> {
+            var reply = isOnce
+                    ? purse(simulation).once("a").askAsync(new Collect())
+                    : purse(simulation).askAsync(new Collect());
+
+            abortWhileTheBankAnswers(simulation, world);
+
+            assertThatThrownBy(() -> simulation.await(reply)).hasStackTraceContaining("the changes are lost");
+            assertThat(purse(simulation).ask(new Balance())).isEqualTo(100);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAbortSparesTheReplyOfACallbackThatHasChangedNothing(boolean isOnce) {
+        World.run((simulation, world) -> {
+            var reply = isOnce
+                    ? purse(simulation).once("a").askAsync(new Quote())
+                    : purse(simulation).askAsync(new Quote());
+
+            abortWhileTheBankAnswers(simulation, world);
+
+            assertThat(simulation.await(reply)).isEqualTo(20);
         });
     }
 }

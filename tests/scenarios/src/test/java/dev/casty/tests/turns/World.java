@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/** What the actors of a test do outside of Casty. */
+/** The outside world, which records the actions of a test's actors. */
 final class World {
     final List<String> log = new ArrayList<>();
 
     /** The answer of another system, which the test gives. */
     final CompletableFuture<Long> bank = new CompletableFuture<>();
+
+    final CompletableFuture<Boolean> mail = new CompletableFuture<>();
 
     boolean isBroken = true;
 

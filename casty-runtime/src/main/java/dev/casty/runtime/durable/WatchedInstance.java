@@ -6,16 +6,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance whose fields are no longer written, although a callback that still has to reply refers to it. If that changes
- * the fields, its reply must fail. Thread-safe.
+ * Detects the changes that callbacks make to an instance whose fields may never be written, because it has been abandoned or a
+ * transaction holds it. The replies of such callbacks must fail. Thread-safe.
  */
-final class AbandonedInstance implements BooleanSupplier {
+public final class WatchedInstance implements BooleanSupplier {
     final Object instance;
     private final Supplier<byte @Nullable []> encoder;
     private byte @Nullable [] encoding;
     private boolean isChanged;
 
-    AbandonedInstance(Object instance, Supplier<byte @Nullable []> encoder) {
+    WatchedInstance(Object instance, Supplier<byte @Nullable []> encoder) {
         this.instance = instance;
         this.encoder = encoder;
         encoding = encoder.get();
@@ -29,10 +29,10 @@ final class AbandonedInstance implements BooleanSupplier {
     }
 
     /** Runs code whose own changes don't count, because no reply depends on them. */
-    void ignoring(Runnable code) {
+    public <T> T ignoring(Supplier<T> code) {
         getAsBoolean();
         try {
-            code.run();
+            return code.get();
         } finally {
             synchronized (this) {
                 encoding = encoder.get();
