@@ -46,15 +46,10 @@ final class AsyncSteps {
     <T, R> CompletableFuture<R> detach(CompletableFuture<T> source, Function<T, CompletableFuture<R>> next) {
         var result = this.<R>newFuture();
         if (!result.isDone()) {
-            var unused = source.handle((value, failure) -> true)
-                    .thenComposeAsync(done -> source.thenCompose(next), platform.callbacks())
-                    .whenComplete((value, failure) -> {
-                        if (failure == null) {
-                            result.complete(value);
-                        } else {
-                            result.completeExceptionally(failure);
-                        }
-                    });
+            forward(
+                    source.handle((value, failure) -> true)
+                            .thenComposeAsync(done -> source.thenCompose(next), platform.callbacks()),
+                    result);
         }
         return result;
     }
@@ -125,6 +120,17 @@ final class AsyncSteps {
         var futures = items.stream().map(action).toList();
         return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
                 .thenApply(any -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Completes {@code target} with the outcome of {@code source}. */
+    static <T> void forward(CompletableFuture<T> source, CompletableFuture<T> target) {
+        var unused = source.whenComplete((value, failure) -> {
+            if (failure == null) {
+                target.complete(value);
+            } else {
+                target.completeExceptionally(failure);
+            }
+        });
     }
 
     static String reason(Throwable failure) {

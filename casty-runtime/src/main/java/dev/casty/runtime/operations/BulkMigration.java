@@ -24,7 +24,6 @@ final class BulkMigration {
     private static final int MAX_PROBLEMS = 100;
 
     private final Rewrites rewrites;
-    private final NodeCalls calls;
     private final AsyncSteps steps;
     private final ActorType<?, ?> type;
     private final int version;
@@ -43,8 +42,7 @@ final class BulkMigration {
         this.rewrites = rewrites;
         this.isDryRun = isDryRun;
         this.progress = Objects.requireNonNull(progress, "progress");
-        calls = rewrites.calls();
-        steps = calls.steps();
+        steps = rewrites.calls().steps();
         type = find(rewrites.types().get(), actorType);
         var state = Objects.requireNonNull(type.state(), "state");
         version = state.version();
@@ -76,15 +74,9 @@ final class BulkMigration {
     }
 
     CompletableFuture<MigrationResult> run() {
-        var unused = new StateScan(calls, rewrites.actors().states().isShared(), this::report)
-                .run(AdminWire.Call.VERSIONS, type.stableName(), NodeRewrites.Version::read, this::visit)
-                .whenComplete((any, failure) -> {
-                    if (failure == null) {
-                        result.complete(totals());
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                });
+        var scan = new StateScan(rewrites.calls(), rewrites.actors().states().isShared(), this::report)
+                .run(AdminWire.Call.VERSIONS, type.stableName(), NodeRewrites.Version::read, this::visit);
+        AsyncSteps.forward(scan.thenApply(any -> totals()), result);
         return result;
     }
 

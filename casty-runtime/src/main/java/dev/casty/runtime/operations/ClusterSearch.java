@@ -39,17 +39,17 @@ final class ClusterSearch {
         }
     }
 
-    ClusterSearch(NodeCalls calls, AsyncSteps steps, String text, int limit) {
+    ClusterSearch(NodeCalls calls, String text, int limit) {
         this.calls = calls;
-        this.steps = steps;
         this.text = text;
+        steps = calls.steps();
         wanted = limit;
         startNanos = steps.nanoTime();
     }
 
     /** Any node can continue the search of a shared journal, as is needed behind a load balancer. */
-    CompletableFuture<StoredActorPage> inSharedJournal(String self, Cursor from) {
-        nodes.add(self);
+    CompletableFuture<StoredActorPage> inSharedJournal(Cursor from) {
+        nodes.add(calls.self());
         position = from.position();
         return run(from);
     }
@@ -69,9 +69,7 @@ final class ClusterSearch {
         boolean needsExact = from.equals(Cursor.START) && !text.isEmpty();
         return calls.send(needsExact ? nodes : List.of(), Call.FIND, out -> out.packString(text))
                 .thenCompose(answers -> {
-                    answers.bodies()
-                            .values()
-                            .forEach(in -> matches.addAll(AdminWire.readList(in, ReportCodec::readMatch)));
+                    matches.addAll(answers.readLists(ReportCodec::readMatch));
                     gaps.addAll(answers.gaps());
                     nodes.removeAll(answers.failures().keySet());
                     return nodes.isEmpty() ? CompletableFuture.completedFuture(true) : steps.repeat(0, this::step);

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,13 @@ record NodeCalls(
 
     /** The answers and the reasons for missing answers, by node. */
     record Answers(Map<String, Unpacker> bodies, Map<String, String> failures) {
+        /** Consumes the next list of each answer, and returns the items of all nodes. */
+        <T> List<T> readLists(Function<Unpacker, T> reader) {
+            return bodies.values().stream()
+                    .flatMap(in -> AdminWire.readList(in, reader).stream())
+                    .toList();
+        }
+
         List<String> gaps() {
             return failures.entrySet().stream()
                     .map(each -> each.getKey() + ": " + each.getValue())
@@ -52,6 +60,11 @@ record NodeCalls(
         return Stream.concat(Stream.of(self), host == null ? Stream.empty() : host.adminChannel().others().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the nodes on which these actors may run. */
+    List<String> nodesOf(List<String> paths) {
+        return paths.stream().allMatch(each -> each.startsWith("/")) ? List.of(self) : all();
     }
 
     CompletableFuture<Answers> send(Collection<String> nodes, Call call, Consumer<Packer> arguments) {
@@ -95,8 +108,7 @@ record NodeCalls(
     private CompletableFuture<Owners> findOwners(Collection<String> nodes, Set<String> toClaim) {
         return send(nodes, Call.SHARDS, out -> AdminWire.writeStrings(out, toClaim))
                 .thenCompose(answers -> {
-                    var unowned = new TreeSet<String>();
-                    answers.bodies().values().forEach(in -> unowned.addAll(AdminWire.readStrings(in)));
+                    var unowned = new TreeSet<>(answers.readLists(Unpacker::unpackString));
                     var shards = new TreeMap<String, Set<String>>();
                     answers.bodies().forEach((node, in) -> shards.put(node, Set.copyOf(AdminWire.readStrings(in))));
                     shards.values().forEach(unowned::removeAll);

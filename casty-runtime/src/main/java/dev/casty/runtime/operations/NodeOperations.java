@@ -38,16 +38,15 @@ final class NodeOperations {
     private final Scrubber scrubber;
     private volatile CompletableFuture<?> overdueRefresh = CompletableFuture.completedFuture(true);
 
-    NodeOperations(
-            ActorAccess actors, EffectIndex index, RepairableEffects projections, Scrubber scrubber, long startNanos) {
+    NodeOperations(ActorAccess actors, EffectIndex index, RepairableEffects projections, Scrubber scrubber) {
         this.projections = projections;
         this.scrubber = scrubber;
         this.actors = actors;
         this.index = index;
-        this.startNanos = startNanos;
         states = actors.states();
         steps = actors.steps();
         search = new NodeSearch(actors);
+        startNanos = steps.nanoTime();
     }
 
     CompletableFuture<byte[]> answer(byte[] request) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /** Searches the stored paths of one node, and reads only the states that match. Thread-safe. */
 record NodeSearch(ActorAccess actors) {
@@ -48,22 +47,19 @@ record NodeSearch(ActorAccess actors) {
 
     /** Finds the actors that have exactly this name or path. */
     CompletableFuture<List<Match>> exact(String text) {
-        return searched()
-                .thenCompose(isSearched -> read(actors.states().pathsOf(text).stream()
-                        .filter(isSearched)
-                        .toList()));
+        var states = actors.states();
+        return states.searchedPaths()
+                .thenCompose(isSearched ->
+                        read(states.pathsOf(text).stream().filter(isSearched).toList()));
     }
 
     /** Finds the other actors whose path contains the text. */
     CompletableFuture<Found> next(String text, Position from, int limit) {
-        var exact = actors.states().pathsOf(text);
+        var states = actors.states();
+        var exact = states.pathsOf(text);
         var part = text.toLowerCase(Locale.ROOT);
-        var listing = actors.steps()
-                .within(
-                        ActorAccess.JOURNAL_MILLIS,
-                        "the journal",
-                        actors.states().paths(from.page()));
-        return searched()
+        var listing = actors.steps().within(ActorAccess.JOURNAL_MILLIS, "the journal", states.paths(from.page()));
+        return states.searchedPaths()
                 .thenCompose(isSearched -> listing.thenCompose(page -> {
                     var paths = page.keys().stream()
                             .filter(each ->
@@ -77,13 +73,6 @@ record NodeSearch(ActorAccess actors) {
                             : new Position(page.next(), "");
                     return read(paths.stream().limit(limit).toList()).thenApply(matches -> new Found(matches, next));
                 }));
-    }
-
-    /** One node searches all of a shared journal. Otherwise each node searches the actors that it owns. */
-    private CompletableFuture<Predicate<String>> searched() {
-        return actors.states()
-                .ownership()
-                .thenApply(owned -> path -> actors.states().isShared() || owned.includes(path));
     }
 
     private CompletableFuture<List<Match>> read(List<String> paths) {

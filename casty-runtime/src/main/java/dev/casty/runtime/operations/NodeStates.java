@@ -19,28 +19,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The stored states of one node: those in its own journal, and in a cluster also those in shards. Thread-safe. */
-final class NodeStates {
+record NodeStates(
+        Environment environment,
+        @Nullable OpenJournal own,
+        @Nullable SystemHost host) {
     /** Stands for the shard of the states that are bound to this node. */
     private static final String UNSHARDED = "";
     /** Large, because a file journal visits all of its recently used keys for each page. */
     private static final int KEYS_PER_PAGE = 32_768;
 
     private static final int MAX_COUNTED = 10_000;
-
-    private final Environment environment;
-    private final @Nullable OpenJournal own;
-    private final @Nullable SystemHost host;
-
-    NodeStates(Environment environment, @Nullable OpenJournal own, @Nullable SystemHost host) {
-        this.environment = environment;
-        this.own = own;
-        this.host = host;
-    }
 
     /** The shards that this node has owned at one moment, with their tokens. */
     record Ownership(Map<String, Object> tokens, UnaryOperator<String> shardOf) {
@@ -66,6 +60,11 @@ final class NodeStates {
         });
     }
 
+    /** One node searches all of a shared journal. Otherwise each node searches the actors that it owns. */
+    CompletableFuture<Predicate<String>> searchedPaths() {
+        return ownership().thenApply(owned -> path -> isShared() || owned.includes(path));
+    }
+
     CompletableFuture<ShardedStates.Shards> shards() {
         return host == null
                 ? CompletableFuture.completedFuture(new ShardedStates.Shards(Set.of(), Map.of()))
@@ -76,6 +75,13 @@ final class NodeStates {
         return host == null || shards.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : host.shardedStates().claim(shards);
+    }
+
+    /** Completes with the reason why a replica may still have old values, or with an empty string. */
+    CompletableFuture<String> prepareScrub() {
+        return host == null
+                ? CompletableFuture.completedFuture("")
+                : host.shardedStates().prepareScrub();
     }
 
     private String shardOf(String path) {

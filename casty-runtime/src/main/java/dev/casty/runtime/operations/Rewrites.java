@@ -1,11 +1,11 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
 import dev.casty.runtime.storage.readmodel.LogRecord;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +29,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
      */
     CompletableFuture<List<String>> rewrite(List<String> names, int version) {
         var paths = names.stream().map(this::pathOf).toList();
-        return calls.send(nodesOf(paths), Call.REWRITE, out -> {
+        return calls.send(calls.nodesOf(paths), Call.REWRITE, out -> {
                     AdminWire.writeStrings(out, paths);
                     out.packInt(version);
                 })
@@ -68,19 +68,13 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
             out.packInt(1);
             out.packString(receiver);
         };
-        return calls.send(nodesOf(List.of(relay)), Call.REWRITE, arguments, RELAY_MILLIS)
+        return calls.send(calls.nodesOf(List.of(relay)), Call.REWRITE, arguments, RELAY_MILLIS)
                 .thenApply(answers -> problem(relay, answers).stream().toList());
-    }
-
-    private Collection<String> nodesOf(List<String> paths) {
-        return paths.stream().allMatch(each -> each.startsWith("/")) ? List.of(calls.self()) : calls.all();
     }
 
     /** Consumes the next result of each node. */
     private static Optional<String> problem(String path, NodeCalls.Answers answers) {
-        var results = answers.bodies().values().stream()
-                .flatMap(in -> AdminWire.readStrings(in).stream())
-                .toList();
+        var results = answers.readLists(Unpacker::unpackString);
         var absence = answers.gaps().isEmpty() ? AdminWire.CANT_START : String.join("; ", answers.gaps());
         return results.contains("")
                 ? Optional.empty()

@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +27,7 @@ final class Scrubber {
 
     private final @Nullable OpenJournal journal;
     private final Scheduler scheduler;
-    private final Supplier<CompletableFuture<String>> prepareReplicas;
+    private final NodeStates states;
     private final Map<Step, CompletableFuture<String>> latest = new ConcurrentHashMap<>();
     private Cancellable timer = () -> {};
     private boolean isClosed;
@@ -41,11 +40,10 @@ final class Scrubber {
         POLL_SCRUB
     }
 
-    /** {@code prepareReplicas} completes with the reason why a replica may still have old values, or with an empty string. */
-    Scrubber(@Nullable OpenJournal journal, Scheduler scheduler, Supplier<CompletableFuture<String>> prepareReplicas) {
+    Scrubber(@Nullable OpenJournal journal, Scheduler scheduler, NodeStates states) {
         this.journal = journal;
         this.scheduler = scheduler;
-        this.prepareReplicas = prepareReplicas;
+        this.states = states;
     }
 
     void start(NodeCalls calls) {
@@ -73,7 +71,7 @@ final class Scrubber {
     /** Answers with an empty string if the step has succeeded, and otherwise with its status. */
     byte[] answer(Step step) {
         if (step == Step.PREPARE) {
-            latest.put(Step.POLL_PREPARE, prepareReplicas.get());
+            latest.put(Step.POLL_PREPARE, states.prepareScrub());
         } else if (step == Step.SCRUB) {
             latest.put(Step.POLL_SCRUB, Scrubbing.scrub(journal).thenApply(any -> ""));
         }

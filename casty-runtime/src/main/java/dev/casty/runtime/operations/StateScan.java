@@ -93,11 +93,10 @@ final class StateScan {
             BiFunction<String, List<Entry>, Optional<T>> summarize,
             BiConsumer<Packer, T> writer) {
         var states = actors.states();
-        return states.ownership()
-                .thenCompose(owned -> states.paths(cursor, KEYS_PER_PAGE).thenCompose(page -> {
-                    var paths = page.keys().stream()
-                            .filter(path -> (states.isShared() || owned.includes(path)) && filter.test(path))
-                            .toList();
+        return states.searchedPaths()
+                .thenCompose(isSearched -> states.paths(cursor, KEYS_PER_PAGE).thenCompose(page -> {
+                    var paths =
+                            page.keys().stream().filter(isSearched.and(filter)).toList();
                     return PacedScan.summarize(
                                     actors.steps(), paths, path -> actors.inScan(states.read(path)), summarize)
                             .thenApply(found -> AdminWire.encode(out -> {

@@ -1,6 +1,7 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
 import dev.casty.inspect.ActorState;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectPage;
@@ -59,6 +60,7 @@ public final class SystemOperations implements Operations {
     private final Scrubber scrubber;
     private final Executor blocking;
     private final Rewrites rewrites;
+    private final SagaOperations sagas;
 
     /** Creates the components, which do nothing until they are used. */
     public SystemOperations(
@@ -75,15 +77,11 @@ public final class SystemOperations implements Operations {
         states = new NodeStates(environment, journal, host);
         actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
         var index = new EffectIndex(actors);
-        scrubber = new Scrubber(
-                journal,
-                platform.scheduler(),
-                () -> host == null
-                        ? CompletableFuture.completedFuture("")
-                        : host.shardedStates().prepareScrub());
-        local = new NodeOperations(actors, index, projections, scrubber, steps.nanoTime());
+        scrubber = new Scrubber(journal, platform.scheduler(), states);
+        local = new NodeOperations(actors, index, projections, scrubber);
         calls = new NodeCalls(node, local, host, steps);
         rewrites = new Rewrites(calls, actors, types);
+        sagas = new SagaOperations(calls, actors);
         scrubber.start(calls);
         gauges = new EffectGauges(index, platform.clock());
     }
@@ -124,11 +122,9 @@ public final class SystemOperations implements Operations {
     }
 
     private CompletableFuture<RepairResult> control(Call call, String path) {
-        var nodes = path.startsWith("/") ? List.of(calls.self()) : calls.all();
+        var nodes = calls.nodesOf(List.of(path));
         return calls.send(nodes, call, out -> out.packString(path)).thenApply(answers -> {
-            var results = answers.bodies().values().stream()
-                    .flatMap(in -> AdminWire.readStrings(in).stream())
-                    .toList();
+            var results = answers.readLists(Unpacker::unpackString);
             if (results.contains("")) {
                 return new RepairResult(1, 0, 0, List.of());
             }
@@ -146,9 +142,8 @@ public final class SystemOperations implements Operations {
         var from = cursor.isEmpty()
                 ? ClusterSearch.Cursor.START
                 : AdminWire.fromCursor(cursor, ClusterSearch.Cursor::read);
-        var search = new ClusterSearch(calls, steps, Objects.requireNonNull(text, "text"), checkLimit(limit));
-        return steps.start(
-                () -> states.isShared() ? search.inSharedJournal(calls.self(), from) : search.onEachNode(from));
+        var search = new ClusterSearch(calls, Objects.requireNonNull(text, "text"), checkLimit(limit));
+        return steps.start(() -> states.isShared() ? search.inSharedJournal(from) : search.onEachNode(from));
     }
 
     @Override
@@ -255,22 +250,22 @@ public final class SystemOperations implements Operations {
 
     @Override
     public CompletableFuture<SagaOverview> sagas() {
-        return new SagaOperations(calls, actors).overview(null);
+        return sagas.overview(null);
     }
 
     @Override
     public CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting) {
-        return new SagaOperations(calls, actors).overview(Objects.requireNonNull(waiting, "waiting"));
+        return sagas.overview(Objects.requireNonNull(waiting, "waiting"));
     }
 
     @Override
     public CompletableFuture<SagaStatus> resolveSaga(String path, Resolve decision) {
-        return new SagaOperations(calls, actors).resolve(path, Objects.requireNonNull(decision, "decision"));
+        return sagas.resolve(path, Objects.requireNonNull(decision, "decision"));
     }
 
     @Override
     public CompletableFuture<SagaStatus> resumeSaga(String path) {
-        var saga = new SagaOperations(calls, actors).refOf(path);
+        var saga = sagas.refOf(path);
         return repair(
                         RepairAction.RETRY,
                         EffectFilter.all().ofActor(saga.path()).withStatus(EffectReport.Status.FAILING))
@@ -280,8 +275,7 @@ public final class SystemOperations implements Operations {
 
     @Override
     public CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep) {
-        return new SagaOperations(calls, actors)
-                .refOf(path)
+        return sagas.refOf(path)
                 .askUntypedAsync(givesUpStep ? new Abort(reason) : new Cancel(reason), null)
                 .thenApply(SagaStatus.class::cast);
     }
