@@ -6,7 +6,6 @@ import dev.casty.inspect.ActorQuery.Order;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellInspection;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -86,10 +85,9 @@ final class ActorPageCollector implements ActorTree.Visitor {
     }
 
     private ActorPage page() {
-        var all = new ArrayList<>(rows);
-        all.sort(order);
         return new ActorPage(
-                all.stream()
+                rows.stream()
+                        .sorted(order)
                         .skip(query.offset())
                         .map(row -> CellInspection.summary(row.actor(), handling.contains(row.actor())))
                         .toList(),

@@ -41,11 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
-    private final CellEnvironment environment;
-
     private HostedLocalSystem(SystemConfig config, Platform platform, SystemHost host) {
         super(config, platform, open(config), host);
-        environment = cellEnvironment();
     }
 
     /** Starts the system. The host starts its reminders separately. */
@@ -242,12 +239,12 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
 
     @Override
     public CompletableFuture<byte[]> answerAdmin(byte[] request) {
-        return operations().answer(request);
+        return environment.operations().answer(request);
     }
 
     @Override
     public CompletableFuture<byte[]> answerTransaction(byte[] request) {
-        return environment().holds().answer(request);
+        return environment.holds().answer(request);
     }
 
     @Override

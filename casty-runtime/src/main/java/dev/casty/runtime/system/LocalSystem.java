@@ -15,7 +15,7 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.ScopedSpecAdapter;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
-import dev.casty.runtime.actor.jfr.RecordingMonitor;
+import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
@@ -28,7 +28,6 @@ import dev.casty.runtime.durable.inspection.CastyVersion;
 import dev.casty.runtime.durable.layout.AdaptingJournal;
 import dev.casty.runtime.durable.spec.DependencyCheck;
 import dev.casty.runtime.durable.spec.StorageSupport;
-import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.spi.EventSource;
@@ -66,15 +65,15 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private static final Measure STALLED = Measure.level(
             "casty.journal.stalled", "seconds", "How long the journal has been stalled, full or unreachable.");
 
+    final CellEnvironment environment;
+
     private final SystemConfig config;
     private final Platform platform;
     private final @Nullable OpenJournal journal;
     private final SystemListeners listeners;
-    private final @Nullable RecordingMonitor recordings;
+    private final Cancellable recordings;
     private final TopLevelActors actors = new TopLevelActors();
-    private final CellEnvironment environment;
     private final LocalKeyedActors keyed;
-    private final SystemOperations operations;
     private final List<Supplier<List<Health.Reason>>> healthChecks = new CopyOnWriteArrayList<>();
     /** Null unless the system accepts scoped specs. Set before any actor runs. */
     private @Nullable ScopedSpecAdapter scopedSpecs;
@@ -85,12 +84,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         this.journal = journal;
         listeners =
                 new SystemListeners(platform.clock(), platform.scheduler(), platform.callbacks(), config.listeners());
-        recordings = platform.isProduction() ? new RecordingMonitor(listeners::add) : null;
+        recordings = platform.isProduction() ? JfrEvents.watchRecordings(listeners::add) : () -> {};
         if (journal != null) {
             journal.onWrite(listeners::journalWritten);
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
-        operations = environment.operations();
         healthChecks.add(() -> ReadModels.warningsOf(journal));
         healthChecks.add(environment.queries()::health);
         healthChecks.add(environment.projections()::health);
@@ -157,14 +155,6 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     }
 
     public final Environment environment() {
-        return environment;
-    }
-
-    final SystemOperations operations() {
-        return operations;
-    }
-
-    final CellEnvironment cellEnvironment() {
         return environment;
     }
 
@@ -259,7 +249,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     @Override
     public final Inspector inspector() {
-        return new SystemInspector(this, environment, journal, platform, actors);
+        return new SystemInspector(this, platform, actors);
     }
 
     @Override
@@ -295,7 +285,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         figures.addAll(environment.effects().figures());
         if (journal != null) {
             figures.addAll(journal.figures());
-            figures.addAll(operations.figures());
+            figures.addAll(environment.operations().figures());
             figures.addAll(environment.projections().figures());
             figures.addAll(environment.limits().figures());
             figures.addAll(environment.memoryBudget().figures());
@@ -314,9 +304,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     public final void close() {
         stopWakeUps();
         listeners.stopSampling();
-        if (recordings != null) {
-            recordings.close();
-        }
+        recordings.cancel();
         if (Runner.currentTask() instanceof Cell cell && isOwn(cell.system())) {
             environment.shutdown().runAsync();
         } else {
@@ -331,7 +319,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     }
 
     private void stopWakeUps() {
-        operations.close();
+        environment.operations().close();
         environment.projections().close();
         environment.limits().close();
         environment.memoryBudget().close();

@@ -21,18 +21,8 @@ import org.jspecify.annotations.Nullable;
  * spec. Only its parent can spawn a child, so the top-level ancestor is reactivated; if the child does not appear, a
  * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Thread-safe.
  */
-final class Reactivator {
+record Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGate gate) {
     private static final String ONLY_BY_APPLICATION = "only the application can spawn it";
-
-    private final CellEnvironment environment;
-    private final TopLevelActors actors;
-    private final WakeUpGate gate;
-
-    Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGate gate) {
-        this.environment = environment;
-        this.actors = actors;
-        this.gate = gate;
-    }
 
     /** Wakes a local actor that the journal reports as due. */
     void wake(String path) {
@@ -167,7 +157,9 @@ final class Reactivator {
                         }
                     } catch (CodecException | IllegalArgumentException e) {
                         gate.postpone(path);
-                        warn(path, "this program can't create the actor: " + e.getMessage());
+                        environment
+                                .effects()
+                                .warnOfStranded(path, "this program can't create the actor: " + e.getMessage());
                     } finally {
                         finish.run();
                     }
@@ -196,12 +188,8 @@ final class Reactivator {
 
     private void postpone(String path, String reason) {
         if (gate.postpone(path).compareTo(WakeUpGate.QUIET_TIME) >= 0) {
-            warn(path, reason);
+            environment.effects().warnOfStranded(path, reason);
         }
-    }
-
-    private void warn(String path, String reason) {
-        environment.effects().warnOfStranded(path, reason);
     }
 
     private static String topOf(String path) {

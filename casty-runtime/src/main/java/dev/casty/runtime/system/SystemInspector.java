@@ -1,6 +1,5 @@
 package dev.casty.runtime.system;
 
-import dev.casty.codec.CodecException;
 import dev.casty.inspect.ActorPage;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorReport;
@@ -20,6 +19,7 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellInspection;
 import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.durable.effects.repair.ActorClasses;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.storage.file.FileLog;
 import dev.casty.spi.ActorType;
@@ -49,16 +49,11 @@ final class SystemInspector implements Inspector {
     private final Platform platform;
     private final ActorTree tree;
 
-    SystemInspector(
-            LocalSystem system,
-            CellEnvironment environment,
-            @Nullable OpenJournal journal,
-            Platform platform,
-            TopLevelActors actors) {
+    SystemInspector(LocalSystem system, Platform platform, TopLevelActors actors) {
         this.system = system;
-        this.environment = environment;
-        this.journal = journal;
         this.platform = platform;
+        environment = system.environment;
+        journal = system.ownJournal();
         tree = new ActorTree(actors);
     }
 
@@ -112,7 +107,7 @@ final class SystemInspector implements Inspector {
 
     @Override
     public Operations operations() {
-        return system.operations();
+        return environment.operations();
     }
 
     @Override
@@ -165,26 +160,17 @@ final class SystemInspector implements Inspector {
     public CompletableFuture<Optional<StateHistory>> history(String path) {
         var actor = tree.find(Objects.requireNonNull(path, "path"));
         // The search for an unknown class is slow, and each entry would repeat it.
-        var known = new HashMap<String, Optional<Set<String>>>();
-        Function<String, @Nullable Set<String>> sensitive = actor == null
-                ? type -> known.computeIfAbsent(type, this::sensitiveNames).orElse(null)
-                : any -> actor.actorType().sensitive();
+        var classes = new ActorClasses(environment::types);
+        Function<String, @Nullable Set<String>> sensitive = storedType -> {
+            var type = actor == null ? classes.find(storedType) : actor.actorType();
+            return type == null ? null : type.sensitive();
+        };
         return read(path, actor)
                 .thenApplyAsync(
                         stored -> stored.entries().isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(StateDisplay.history(stored, sensitive)),
                         platform.callbacks());
-    }
-
-    private Optional<Set<String>> sensitiveNames(String storedType) {
-        try {
-            return storedType.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(environment.types().require(storedType).sensitive());
-        } catch (CodecException unknownClass) {
-            return Optional.empty();
-        }
     }
 
     @Override
@@ -197,7 +183,8 @@ final class SystemInspector implements Inspector {
                 ? log.describe()
                 : CompletableFuture.completedFuture(new JournalSummary(place, 0, 0, 0, 0));
         return files.thenComposeAsync(
-                summary -> system.operations()
+                summary -> environment
+                        .operations()
                         .countActors()
                         .thenApply(count -> Optional.of(new JournalSummary(
                                 summary.place(),

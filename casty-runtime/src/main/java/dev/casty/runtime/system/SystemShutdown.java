@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,12 @@ final class SystemShutdown {
     /** Whether closing drains the mailboxes first. A cluster node does that itself, through {@link #stopActors}. */
     private final boolean drainsMailboxes;
 
-    private final AtomicBoolean closing = new AtomicBoolean();
+    /** When the shutdown began, or null before that. */
+    private final AtomicReference<@Nullable Instant> since = new AtomicReference<>();
     /** Set after the drain, whose handlers may still need to spawn actors. No actor can be spawned from then on. */
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile @Nullable Instant since;
 
     private final ExitingActors exits;
     private volatile @Nullable Thread closingThread;
@@ -109,16 +110,12 @@ final class SystemShutdown {
     }
 
     private boolean tryStart() {
-        boolean first = closing.compareAndSet(false, true);
-        if (first) {
-            since = Instant.ofEpochMilli(platform.clock().wallMillis());
-        }
-        return first;
+        return since.compareAndSet(null, Instant.ofEpochMilli(platform.clock().wallMillis()));
     }
 
     /** Returns the health problem to report during and after the shutdown. */
     Optional<Health.Reason> reason() {
-        var start = since;
+        var start = since.get();
         if (start == null) {
             return Optional.empty();
         }
@@ -146,8 +143,7 @@ final class SystemShutdown {
         closeJournal();
         listeners.close();
         closed.set(true);
-        platform.scheduler().shutdown();
-        platform.dispatcher().shutdown();
+        platform.shutdown();
     }
 
     /** Gives the actors up to this long to drain their mailboxes, then stops them. */

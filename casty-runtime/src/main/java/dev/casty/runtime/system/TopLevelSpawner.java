@@ -9,16 +9,7 @@ import dev.casty.runtime.cell.spawn.SpawnRules;
 import org.jspecify.annotations.Nullable;
 
 /** Spawns top-level actors, or returns the existing actor with the requested name. Thread-safe. */
-final class TopLevelSpawner {
-    private final Environment environment;
-    private final TopLevelActors actors;
-    private final SystemShutdown shutdown;
-
-    TopLevelSpawner(Environment environment, TopLevelActors actors, SystemShutdown shutdown) {
-        this.environment = environment;
-        this.actors = actors;
-        this.shutdown = shutdown;
-    }
+record TopLevelSpawner(Environment environment, TopLevelActors actors, SystemShutdown shutdown) {
 
     /** Returns the actor with this name, spawning it if necessary. The name must be validated, or a full path. */
     Cell spawn(String name, ActorSpec<?> spec) {

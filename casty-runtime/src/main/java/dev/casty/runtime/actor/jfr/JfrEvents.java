@@ -1,6 +1,9 @@
 package dev.casty.runtime.actor.jfr;
 
+import dev.casty.Cancellable;
 import dev.casty.telemetry.ActorInfo;
+import dev.casty.telemetry.SystemListener;
+import java.util.function.Function;
 import jdk.jfr.FlightRecorder;
 
 /**
@@ -17,9 +20,13 @@ public final class JfrEvents {
         return recorder.isPresent() && JfrEvents.class.getModule().canRead(recorder.get());
     }
 
-    /** Whether the {@code jdk.jfr} module is available. */
-    static boolean canRecord() {
-        return PRESENT;
+    /**
+     * Starts a {@link RecordingMonitor}. That class isn't loaded if {@code jdk.jfr} is missing.
+     *
+     * @param listen registers a listener with the system
+     */
+    public static Cancellable watchRecordings(Function<SystemListener, Cancellable> listen) {
+        return PRESENT ? RecordingMonitor.start(listen) : () -> {};
     }
 
     private static boolean isOn() {
