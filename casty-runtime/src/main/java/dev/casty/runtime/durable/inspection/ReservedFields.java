@@ -56,12 +56,11 @@ public final class ReservedFields {
     }
 
     private static byte[] withVersionMarker(byte[] snapshot, StoredState state) {
-        var version = state.base(EntryWriter.VERSION);
-        if (version.length == 0) {
+        if (state.base(EntryWriter.VERSION).length == 0) {
             return snapshot;
         }
         var out = Unpooled.buffer().writeBytes(snapshot);
-        FormatGuard.writeVersion(new Packer(out), new Unpacker(Unpooled.wrappedBuffer(version)).unpackInt());
+        FormatGuard.writeVersion(new Packer(out), state.version());
         return ByteBufUtil.getBytes(out);
     }
 }

@@ -43,7 +43,11 @@ public final class StateDisplay {
         for (int field = 0; field < type.size(); field++) {
             int number = field;
             var name = type.key(field).name();
-            fields.add(field(name, type.signature(field), hidden, out -> type.write(actor, number, out)));
+            var signature = type.signature(field);
+            var value = hidden.contains(name)
+                    ? new Value.Hidden()
+                    : valueOf(signature, hidden, out -> type.write(actor, number, out));
+            fields.add(new StateField(name, label(signature), value));
         }
         return fields;
     }
@@ -61,13 +65,6 @@ public final class StateDisplay {
         var events = new StateField(
                 EntryWriter.EVENTS, "", new Value.Entries(newest.reversed(), window.size() - newest.size()));
         return Stream.concat(fields.stream(), Stream.of(events)).toList();
-    }
-
-    private static StateField field(String name, String signature, Set<String> hidden, Consumer<Packer> writing) {
-        return new StateField(
-                name,
-                label(signature),
-                hidden.contains(name) ? new Value.Hidden() : valueOf(signature, hidden, writing));
     }
 
     /** Returns the value that {@code writing} encodes, with the components named in {@code hidden} redacted. */

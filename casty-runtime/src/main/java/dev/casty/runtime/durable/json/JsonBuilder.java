@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.json;
 
+import dev.casty.journal.QueryableState;
 import java.util.HexFormat;
 
 /**
@@ -9,22 +10,12 @@ import java.util.HexFormat;
 final class JsonBuilder {
     private static final char REPLACEMENT = '\uFFFD';
 
-    private final int maxChars;
     private final StringBuilder text = new StringBuilder();
     private boolean full;
-
-    JsonBuilder(int maxChars) {
-        this.maxChars = maxChars;
-    }
 
     /** Returns whether the limit was exceeded, in which case the text is invalid. */
     boolean isFull() {
         return full;
-    }
-
-    /** Returns an empty builder with the same limit. */
-    JsonBuilder newEmpty() {
-        return new JsonBuilder(maxChars);
     }
 
     /** Marks this text as too long if {@code part} is. */
@@ -88,7 +79,7 @@ final class JsonBuilder {
     }
 
     private boolean fits(long chars) {
-        full |= chars > maxChars - text.length();
+        full |= chars > QueryableState.MAX_CHARS - text.length();
         return !full;
     }
 

@@ -8,7 +8,6 @@ import dev.casty.spi.QueryableFields;
 import dev.casty.spi.StateType;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the serialized fields of a durable actor to the JSON that a database stores for SQL queries. */
@@ -39,14 +38,11 @@ public final class JsonState {
      * @param behaviors the serialized behavior stack, from bottom to top
      */
     public static QueryableState of(StateType<?> type, Values values, byte[] behaviors) {
-        return new JsonState(type).read(values, behaviors);
-    }
-
-    private QueryableState read(Values values, byte[] behaviors) {
+        var state = new JsonState(type);
         String behavior = null;
         try {
             behavior = topmost(behaviors);
-            return new QueryableState(type.name(), behavior, json(values, behavior == null ? null : behaviors));
+            return new QueryableState(type.name(), behavior, state.json(values, behavior == null ? null : behaviors));
         } catch (RuntimeException e) { // only a custom codec can read these bytes
             return new QueryableState(type.name(), behavior, null);
         }
@@ -66,7 +62,7 @@ public final class JsonState {
     }
 
     private @Nullable String json(Values values, byte @Nullable [] behaviors) {
-        var out = new JsonBuilder(QueryableState.MAX_CHARS);
+        var out = new JsonBuilder();
         if (type.numberOf(StateType.CUSTOM) >= 0) {
             return write(values.of(0), Signatures.parse(type.signature(0)), out) ? out.toString() : null;
         }
@@ -98,8 +94,7 @@ public final class JsonState {
     /** Writes a value, and returns whether it fit within the size limit. */
     private boolean write(byte @Nullable [] value, TypeShape form, JsonBuilder out) {
         if (value != null) {
-            Set<String> hidden = fields.hidden();
-            new JsonWriter(new Unpacker(Unpooled.wrappedBuffer(value)), hidden, out).read(form);
+            new JsonWriter(new Unpacker(Unpooled.wrappedBuffer(value)), fields.hidden(), out).read(form);
         }
         return value != null && !out.isFull();
     }

@@ -144,7 +144,7 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
         } else if (form instanceof TypeShape.Scalar value && value.letter() == 'R') {
             return String.valueOf(path());
         }
-        var text = out.newEmpty();
+        var text = new JsonBuilder();
         new JsonWriter(in, hidden, text).read(form);
         out.inheritOverflow(text);
         return text.toString();

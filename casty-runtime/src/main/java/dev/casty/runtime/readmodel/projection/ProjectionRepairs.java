@@ -19,20 +19,11 @@ import java.util.concurrent.Executor;
  * Lists the events on which this process's projections fail, and retries or skips them. A projection appears as a local
  * actor, so every process lists its own attempts, and the first skip makes the others unnecessary. Thread-safe.
  */
-final class ProjectionRepairs implements RepairableEffects {
+record ProjectionRepairs(Map<String, RunningProjection> running, Platform platform, EventBus events)
+        implements RepairableEffects {
     private static final String PATH_PREFIX = "/projection:";
     private static final Outcome REPAIRED = new Outcome(1, "");
     private static final Outcome UNNECESSARY = new Outcome(0, "");
-
-    private final Map<String, RunningProjection> running;
-    private final EventBus events;
-    private final Executor blocking;
-
-    ProjectionRepairs(Map<String, RunningProjection> running, Platform platform, EventBus events) {
-        this.running = running;
-        this.events = events;
-        blocking = platform.isProduction() ? Thread::startVirtualThread : platform.callbacks();
-    }
 
     static String pathOf(String projection) {
         return PATH_PREFIX + projection;
@@ -54,6 +45,7 @@ final class ProjectionRepairs implements RepairableEffects {
     @Override
     public CompletableFuture<Outcome> repair(ActorRepair repair) {
         var projection = running.get(repair.path().substring(PATH_PREFIX.length()));
+        Executor blocking = platform.isProduction() ? Thread::startVirtualThread : platform.callbacks();
         return projection == null
                 ? CompletableFuture.completedFuture(UNNECESSARY)
                 : CompletableFuture.supplyAsync(() -> repair(projection, repair), blocking);

@@ -76,9 +76,8 @@ public final class SystemQueries implements QuerySource {
     }
 
     public void startBackfill() {
-        var tables = ReadModels.viewsOf(journal);
-        if (tables != null) {
-            tables.startBackfill(rows);
+        if (views != null) {
+            views.startBackfill(rows);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,11 +78,7 @@ public final class Omissions {
                 .min(Instant::compareTo)
                 .map(first -> Health.Reason.warning(
                         "the view " + view + " leaves out actors whose rows can't be computed (" + since.size() + "): "
-                                + String.join(
-                                        ", ",
-                                        since.keySet().stream()
-                                                .limit(NAMED_ACTORS)
-                                                .toList())
+                                + since.keySet().stream().limit(NAMED_ACTORS).collect(Collectors.joining(", "))
                                 + (since.size() > NAMED_ACTORS ? " and others" : ""),
                         first));
     }
