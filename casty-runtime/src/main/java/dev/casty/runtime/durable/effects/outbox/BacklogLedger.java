@@ -1,18 +1,14 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.codec.CodecException;
-import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
-import dev.casty.spi.Addresses;
-import dev.casty.spi.GeneratedRef;
-import io.netty.buffer.Unpooled;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * Keeps the sums of a {@link DeliveryBacklog}. It weighs a sequence again only after a change, so a query costs nothing
@@ -23,7 +19,7 @@ final class BacklogLedger implements DeliveryBacklog {
 
     private final Activation activation;
     private final Runnable closeIdle;
-    private final Set<DeliverySequence> changed = new LinkedHashSet<>();
+    private final SequencedSet<DeliverySequence> changed = new LinkedHashSet<>();
     private final Map<DeliverySequence, Share> shares = new HashMap<>();
     private final Map<String, Channel> channels = new HashMap<>();
     private final Map<String, Long> classes = new HashMap<>();
@@ -75,8 +71,7 @@ final class BacklogLedger implements DeliveryBacklog {
 
     private void update() {
         while (!changed.isEmpty()) {
-            var sequence = changed.iterator().next();
-            changed.remove(sequence);
+            var sequence = changed.removeFirst();
             var before = shares.remove(sequence);
             if (before != null) {
                 add(before, -1);
@@ -120,10 +115,8 @@ final class BacklogLedger implements DeliveryBacklog {
     }
 
     private Receiver receiverOf(DeliverySequence sequence) {
-        var surroundings = activation.surroundings();
         try {
-            var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
-            var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
+            var ref = CallPeer.refAt(sequence.receiver(), activation);
             return new Receiver(
                     ref.path().substring(ref.path().lastIndexOf('/') + 1),
                     ref.actorType().stableName());

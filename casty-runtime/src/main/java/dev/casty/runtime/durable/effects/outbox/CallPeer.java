@@ -27,10 +27,15 @@ public record CallPeer(Activation activation, ActorEndpoint endpoint, ActorType<
      * @throws dev.casty.codec.CodecException if this program can't resolve it
      */
     public static CallPeer at(byte[] address, Activation activation) {
+        var ref = refAt(address, activation);
+        return new CallPeer(activation, (ActorEndpoint) ref.target(), ref.actorType());
+    }
+
+    /** Like {@link #at}, but returns the actor's ref. */
+    public static GeneratedRef refAt(byte[] address, Activation activation) {
         var surroundings = activation.surroundings();
         var in = new Unpacker(Unpooled.wrappedBuffer(address), surroundings);
-        var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(in));
-        return new CallPeer(activation, (ActorEndpoint) ref.target(), ref.actorType());
+        return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(in));
     }
 
     public void signal(CallSignal signal, Consumer<AttemptOutcome> callback) {

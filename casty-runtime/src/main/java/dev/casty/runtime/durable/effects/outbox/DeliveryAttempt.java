@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.Activation;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -38,21 +37,21 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     }
 
     /** Wraps the message for this attempt. An earlier attempt may still be using its own wrapper. */
-    DeliveryAttempt withContent(Object content, Activation activation) {
+    DeliveryAttempt withContent(Object content) {
         var entry = delivery.entry;
         delivery.isLimited = destination.type.limit(ObservedMessage.unwrap(content)) != null;
         var number = new DeliveryPosition(
                 entry.sequence().id(),
                 entry.number(),
                 destination.channel.predecessorOf(delivery),
-                activation.generation(),
-                sender.terms().ofAttempt(destination, delivery, content),
+                sender.activation.generation(),
+                sender.terms.ofAttempt(destination, delivery),
                 delivery.givingUpFor != null,
                 delivery.isLimited ? sender.parking().offerFor(delivery) : null);
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
-        message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)
-                .withTag(sender.tagOf(delivery, receiver));
+        message = new DeliveredMessage(own, receiver, number, sender.activation.system.events(), this)
+                .withTag(entry.message().isCall() ? sender.calls().tagOf(entry, receiver) : null);
         return this;
     }
 
@@ -92,10 +91,10 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         end(outcome);
     }
 
-    /** Thread-safe. */
+    /** Thread-safe. The turn also runs after the activation has ended, since the next one may be waiting for it. */
     void end(AttemptOutcome outcome) {
         result = outcome;
-        sender.runInTurn(this);
+        sender.activation.host.runInTurn(this);
     }
 
     @Override

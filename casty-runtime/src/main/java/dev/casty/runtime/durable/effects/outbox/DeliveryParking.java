@@ -27,7 +27,7 @@ final class DeliveryParking {
     private static final long MAX_CHECK_MILLIS = 10_000;
 
     private final Activation activation;
-    private final OutboxSender sender;
+    private final SequenceSweeper sweeper;
     private final Collection<Destination> destinations;
     private final ActivationTimer check;
     private final ExponentialBackoff checkDelay = ExponentialBackoff.ofMillis(FIRST_CHECK_MILLIS, MAX_CHECK_MILLIS);
@@ -37,9 +37,9 @@ final class DeliveryParking {
     private int retries;
 
     /** {@code destinations} is a view of the sender's destinations. */
-    DeliveryParking(Activation activation, OutboxSender sender, Collection<Destination> destinations) {
+    DeliveryParking(Activation activation, SequenceSweeper sweeper, Collection<Destination> destinations) {
         this.activation = activation;
-        this.sender = sender;
+        this.sweeper = sweeper;
         this.destinations = destinations;
         check = new ActivationTimer(activation, this::passivateIfComplete);
     }
@@ -87,8 +87,7 @@ final class DeliveryParking {
     /** An outcome that exists only in memory rules that out. */
     private boolean onlyAwaitsRetry(Destination destination, PendingDelivery head) {
         return destination.channel.isBackingOff()
-                && destination.retry != null
-                && destination.retry.isSet()
+                && destination.awaitsRetry()
                 && head.lastAttempt == null
                 && head.reply == null
                 && head.givingUpFor == null
@@ -155,7 +154,7 @@ final class DeliveryParking {
         activation.parts.outbox().wakeAt(wakeMillis);
         setParkedCalls(calls);
         if (destinations.stream().anyMatch(each -> each.channel.head() == null)) {
-            sender.closeNow(); // or those receivers would keep their marks for as long as the sender waits
+            sweeper.closeNow(); // or those receivers would keep their marks for as long as the sender waits
         }
     }
 

@@ -9,7 +9,6 @@ import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.context.InboxItem;
-import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.telemetry.ActorInfo;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,15 +21,13 @@ import java.util.Map;
 final class DeliveryReplies {
     private final Activation activation;
     private final OutboxSender sender;
-    private final StashedEffects stashed;
 
     /** The latest reply from each destination, until its delivery has ended. */
     private final Map<Destination, Reply> open = new HashMap<>();
 
-    DeliveryReplies(Activation activation, OutboxSender sender, StashedEffects stashed) {
+    DeliveryReplies(Activation activation, OutboxSender sender) {
         this.activation = activation;
         this.sender = sender;
-        this.stashed = stashed;
     }
 
     /** Whether a returned value is a message for the sender. Any other value only confirms the delivery. */
@@ -49,7 +46,8 @@ final class DeliveryReplies {
         if (from.retry != null) {
             from.retry.cancel();
         }
-        var item = new Reply(from, call, reply);
+        var self = (ActorInfo) activation.host.self().target();
+        var item = new Reply(from, call, ObservedMessage.followUp(call.content, self, reply));
         open.put(from, item);
         activation.inbox.offer(item);
     }
@@ -71,15 +69,8 @@ final class DeliveryReplies {
         private final Destination from;
         private final PendingDelivery call;
 
-        Reply(Destination from, PendingDelivery call, Object reply) {
-            super(
-                    DeliveryReplies.this.activation,
-                    call,
-                    ObservedMessage.followUp(
-                            call.content,
-                            (ActorInfo)
-                                    DeliveryReplies.this.activation.host.self().target(),
-                            reply));
+        Reply(Destination from, PendingDelivery call, Object content) {
+            super(DeliveryReplies.this.activation, call, content);
             this.from = from;
             this.call = call;
         }
@@ -108,7 +99,7 @@ final class DeliveryReplies {
 
         @Override
         public Object stash(Object element) {
-            var kept = stashed.add(call.entry.id(), true, content(), terms());
+            var kept = sender.stashed.add(call.entry.id(), true, content(), terms());
             consume();
             return kept;
         }
@@ -130,7 +121,7 @@ final class DeliveryReplies {
 
         @Override
         protected void moved() {
-            sender.updateThrottle();
+            sender.throttle.update();
         }
 
         @Override
@@ -154,7 +145,7 @@ final class DeliveryReplies {
 
         private void keepForNextActivation() {
             try {
-                stashed.store(call.entry.id(), true, message(), terms());
+                sender.stashed.store(call.entry.id(), true, message(), terms());
                 consume();
                 activation.write();
             } catch (IllegalArgumentException unencodable) {

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -20,6 +21,7 @@ import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
@@ -72,7 +74,7 @@ final class DeliveryRetries {
             delivery.finalFailure = isSettled ? delivery.givingUpFor : null;
             backOff(destination, isSettled ? 0 : GIVE_UP_RETRY_NANOS);
         } else if (isAnswered) {
-            var terms = sender.terms().of(destination, delivery);
+            var terms = sender.terms.of(destination, delivery);
             boolean isPermanent = outcome instanceof AttemptOutcome.Failed failed && failed.isPermanent();
             boolean isLast = (isPermanent || isGone || isMissing || outcome.isRejected(Reason.GIVEN_UP))
                     && !terms.kind().isNeverGivenUp();
@@ -142,7 +144,7 @@ final class DeliveryRetries {
             Destination destination, PendingDelivery delivery, DeliveryTerms terms, Throwable failure) {
         boolean isCall = delivery.entry.message().isCall();
         if (isUndecodable(failure) && !(isCall && sender.calls().waitsForever(delivery.entry))) {
-            return RetryPolicy.of(sender.terms().whenUndecodable(destination, terms));
+            return RetryPolicy.of(sender.terms.whenUndecodable(destination, terms));
         }
         var policy = RetryPolicy.of(terms);
         return isCall ? policy.withoutLimits() : policy; // a call's deadline is its limit
@@ -200,20 +202,15 @@ final class DeliveryRetries {
         }
         destination.channel.backOff();
         int round = destination.channel.round();
-        activation
-                .host
-                .receivers()
-                .locate(
-                        destination.receiver,
-                        destination.type,
-                        head.entry.sequence().storedSpec(),
-                        found -> activation.runInTurn(() -> {
-                            if (destination.channel.round() == round) {
-                                destination.receiver = found;
-                                destination.hasStopped = false;
-                                retry(destination);
-                            }
-                        }));
+        Consumer<ActorEndpoint> onFound = found -> activation.runInTurn(() -> {
+            if (destination.channel.round() == round) {
+                destination.receiver = found;
+                destination.hasStopped = false;
+                retry(destination);
+            }
+        });
+        var storedSpec = head.entry.sequence().storedSpec();
+        activation.host.receivers().locate(destination.receiver, destination.type, storedSpec, onFound);
     }
 
     /**

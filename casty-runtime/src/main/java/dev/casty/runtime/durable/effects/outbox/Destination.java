@@ -127,8 +127,15 @@ final class Destination {
         return parkedUntilMillis != WakeTime.NEVER;
     }
 
-    /** Whether a delivery can be added to this sequence. */
-    boolean takesDeliveries(@Nullable DeliverySequence sequence) {
-        return sequence != null && sequence == current && sequence.isOpen();
+    /** Whether the timer that ends the channel's backoff is running. */
+    boolean awaitsRetry() {
+        return retry != null && retry.isSet();
+    }
+
+    /** Cuts the channel's backoff short, if it {@linkplain #awaitsRetry awaits a retry}. */
+    void retrySoon() {
+        if (retry != null && retry.isSet()) {
+            retry.setWithin(0);
+        }
     }
 }

@@ -1,11 +1,9 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.UnhandledMessageException;
-import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.context.InboxItem;
-import dev.casty.runtime.durable.effects.context.StashedEffects;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -18,19 +16,12 @@ import java.util.Optional;
  */
 final class EarlyDelivery extends InboxItem {
     private final OutboxSender sender;
-    private final StashedEffects stashed;
     private final Destination destination;
     private final PendingDelivery delivery;
 
-    EarlyDelivery(
-            Activation activation,
-            OutboxSender sender,
-            StashedEffects stashed,
-            Destination destination,
-            PendingDelivery delivery) {
-        super(activation, delivery, Objects.requireNonNull(delivery.content, "content"));
+    EarlyDelivery(OutboxSender sender, Destination destination, PendingDelivery delivery) {
+        super(sender.activation, delivery, Objects.requireNonNull(delivery.content, "content"));
         this.sender = sender;
-        this.stashed = stashed;
         this.destination = destination;
         this.delivery = delivery;
     }
@@ -82,8 +73,7 @@ final class EarlyDelivery extends InboxItem {
 
     @Override
     public Object stash(Object element) {
-        var kept = stashed.add(
-                delivery.entry.id(), false, content(), sender.terms().of(destination, delivery));
+        var kept = sender.stashed.add(delivery.entry.id(), false, content(), sender.terms.of(destination, delivery));
         consume();
         return kept;
     }

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.MailboxFullException;
-import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
@@ -26,8 +25,7 @@ final class MailboxThrottle {
         this.activation = activation;
         this.hasQueuedReplies = hasQueuedReplies;
         stall = new ActivationTimer(activation, this::checkForStall);
-        isExempt = DeliveryBacklog.SelfLimiting.class.isAssignableFrom(
-                activation.type().actorClass());
+        isExempt = activation.isRelay();
     }
 
     /** Called whenever the number of pending deliveries or queued replies may have changed. */

@@ -136,22 +136,24 @@ final class OpenCall {
 
     void start(Object sent) {
         content = sent;
-        if (hasDeadline) {
-            deadline.setWithin(nanosLeft());
-        }
+        scheduleDeadline();
     }
 
     void resume(boolean isUndelivered) {
         if (isPending()) {
             extendGrace(activation.nanoTime() + RECOVERY_GRACE_NANOS);
-            if (hasDeadline) {
-                deadline.setWithin(nanosLeft());
-            }
+            scheduleDeadline();
             if (!isUndelivered && !isPromised()) {
                 inquire();
             }
         } else if (sender.table.get(id) != null) {
             offerResult();
+        }
+    }
+
+    private void scheduleDeadline() {
+        if (hasDeadline) {
+            deadline.setWithin(nanosLeft());
         }
     }
 
@@ -201,9 +203,7 @@ final class OpenCall {
             sender.table.resolve(stored(), StoredReply.PENDING);
             forgetResult();
             isInGrace = false;
-            if (hasDeadline) {
-                deadline.setWithin(nanosLeft());
-            }
+            scheduleDeadline();
         }
     }
 

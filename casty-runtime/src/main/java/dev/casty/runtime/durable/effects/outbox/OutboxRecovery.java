@@ -2,14 +2,11 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
-import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.FailureTracker;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
-import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
-import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,23 +50,15 @@ public final class OutboxRecovery {
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
     public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, Activation activation) {
-        var surroundings = activation.surroundings();
         try {
-            var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
-            return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
+            return CallPeer.refAt(sequence.receiver(), activation);
         } catch (CodecException e) {
-            sequence.pending().stream()
-                    .findFirst()
-                    .filter(first -> !activation.failures.isFailing(first.id()))
-                    .ifPresent(first -> {
-                        activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
-                        activation
-                                .system
-                                .events()
-                                .publish(
-                                        new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e),
-                                        activation.type().actorClass());
-                    });
+            var first = sequence.pending().stream().findFirst().orElse(null);
+            if (first != null && !activation.failures.isFailing(first.id())) {
+                activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
+                var event = new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e);
+                activation.system.events().publish(event, activation.type().actorClass());
+            }
             if (sequence.isDone()) {
                 activation.parts.outbox().close(sequence);
             }

@@ -4,7 +4,6 @@ import dev.casty.NoReplyException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
-import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -33,16 +32,17 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxSender {
     private static final long MAX_DECODED_BYTES = 1 << 20;
 
-    private final Activation activation;
-    private final StashedEffects stashed;
+    final Activation activation;
+    final StashedEffects stashed;
+    final SenderTerms terms;
+    final DeliveryReplies replies;
+    final MailboxThrottle throttle;
+
     private final Outbox outbox;
     private final ReceiverLocator receivers;
     private final Destinations destinations;
-    private final SenderTerms terms;
     private final DeliveryRetries retries;
-    private final DeliveryReplies replies;
     private final SequenceCloser closer;
-    private final MailboxThrottle throttle;
     private final SequenceSweeper sweeper;
     private final Runnable endActivation;
 
@@ -63,7 +63,7 @@ public final class OutboxSender {
         destinations = new Destinations(activation);
         terms = new SenderTerms(activation);
         retries = new DeliveryRetries(activation, this);
-        replies = new DeliveryReplies(activation, this, stashed);
+        replies = new DeliveryReplies(activation, this);
         closer = new SequenceCloser(activation);
         throttle = new MailboxThrottle(activation, replies::areQueued);
         sweeper = new SequenceSweeper(activation, destinations, closer, retries);
@@ -82,7 +82,7 @@ public final class OutboxSender {
 
     public DeliveryBacklog backlog() {
         if (backlog == null) {
-            backlog = new BacklogLedger(activation, this::closeNow);
+            backlog = new BacklogLedger(activation, sweeper::closeNow);
         }
         return backlog;
     }
@@ -102,7 +102,7 @@ public final class OutboxSender {
         if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
             recovered = List.of();
             destinations.all().forEach(retries::checkUnanswered);
-            closeNow();
+            sweeper.closeNow();
             activation.afterWrite(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
         }
 
@@ -127,7 +127,7 @@ public final class OutboxSender {
         delivery.content = receivers.observe(destination.receiver, message);
         destination.channel.add(delivery);
         activation.hold(sendInTurn(destination, delivery));
-        activation.runInTurn(new EarlyDelivery(activation, this, stashed, destination, delivery)::offer);
+        activation.runInTurn(new EarlyDelivery(this, destination, delivery)::offer);
         throttle.update();
     }
 
@@ -156,7 +156,7 @@ public final class OutboxSender {
         if (destination.channel.addIfNext(delivery)) {
             delivery.content = content;
             activation.hold(
-                    newAttempt(destination, delivery, destination.lastUsedNanos).withContent(content, activation));
+                    newAttempt(destination, delivery, destination.lastUsedNanos).withContent(content));
         } else {
             // A long backlog is kept only in its encoded form, at the price of its trace context.
             delivery.content = outbox.pendingBytes() > MAX_DECODED_BYTES && delivery.places() > 1 ? null : content;
@@ -180,7 +180,7 @@ public final class OutboxSender {
 
     private DeliverySequence sequenceOf(Destination destination, GeneratedRef to) {
         var sequence = destination.current;
-        if (sequence == null || !destination.takesDeliveries(sequence)) {
+        if (sequence == null || !sequence.isOpen()) {
             sequence = activation.openSequence(to, receivers.storedSpecOf((ActorEndpoint) to.target()));
             destination.sequences.add(sequence);
             destination.current = sequence;
@@ -228,7 +228,7 @@ public final class OutboxSender {
             var handover = activation.system.attemptsInFlight();
             var inherited = handover.isEmpty() ? null : handover.take(handoverKey(delivery));
             if (inherited == null || isWithdrawn(delivery)) {
-                attempt.withContent(content, activation).send();
+                attempt.withContent(content).send();
             } else {
                 var unused = inherited.thenAccept(attempt::end);
             }
@@ -249,16 +249,7 @@ public final class OutboxSender {
         return content;
     }
 
-    SenderTerms terms() {
-        return terms;
-    }
-
     // ---- outcomes
-
-    /** Thread-safe. Also runs after the activation has ended, since the next one may be waiting for the outcome. */
-    void runInTurn(DeliveryAttempt attempt) {
-        activation.host.runInTurn(attempt);
-    }
 
     void attemptEnded(DeliveryAttempt attempt, AttemptOutcome outcome) {
         if (!activation.run(() -> takeOutcome(attempt, outcome))) {
@@ -331,7 +322,7 @@ public final class OutboxSender {
 
     private void deadLetter(Destination destination, PendingDelivery head, String cause) {
         var reply = head.reply;
-        var content = head.content;
+        var receiver = destination.receiver.path();
         if (destination.current == head.entry.sequence()) {
             // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
             destination.current = null;
@@ -340,19 +331,16 @@ public final class OutboxSender {
                 head.entry,
                 activation.noteDeadLetter(
                         reply == null ? cause : "its reply could not be handled: " + cause, head.attempts));
+        var reason = "its retry policy allows no further attempt, and "
+                + (reply == null
+                        ? activation.path + " keeps it"
+                        : "the delivery to " + receiver + " that it answers is kept")
+                + " as the dead letter " + head.entry.id() + ". Last cause: " + cause;
+        var message = head.content == null ? head.entry.message().type() : ObservedMessage.unwrap(head.content);
         activation.write(
                 reply == null
-                        ? activation.deadLetter(
-                                destination.receiver.path(),
-                                content == null ? head.entry.message().type() : ObservedMessage.unwrap(content),
-                                "its retry policy allows no further attempt, and " + activation.path
-                                        + " keeps it as the dead letter " + head.entry.id() + ". Last cause: " + cause)
-                        : activation.deadLetter(
-                                activation.path,
-                                reply,
-                                "its retry policy allows no further attempt, and the delivery to "
-                                        + destination.receiver.path() + " that it answers is kept as the dead letter "
-                                        + head.entry.id() + ". Last cause: " + cause));
+                        ? activation.deadLetter(receiver, message, reason)
+                        : activation.deadLetter(activation.path, reply, reason));
         removeHead(destination, head, true);
         retries.resumeAfterDeadLetter(destination);
     }
@@ -385,11 +373,6 @@ public final class OutboxSender {
         activation.bookkeeping.writeLater();
     }
 
-    /** Re-evaluates backpressure after a reply has been queued or handled. */
-    void updateThrottle() {
-        throttle.update();
-    }
-
     /**
      * Makes the actor's deliveries to itself be attempted again as soon as the running handler has committed, if they
      * are backing off, parked or waiting for a permit.
@@ -420,7 +403,7 @@ public final class OutboxSender {
 
     DeliveryParking parking() {
         if (parking == null) {
-            parking = new DeliveryParking(activation, this, destinations.all());
+            parking = new DeliveryParking(activation, sweeper, destinations.all());
         }
         return parking;
     }
@@ -456,12 +439,6 @@ public final class OutboxSender {
         return calls;
     }
 
-    /** Returns the tag for an attempt, or null unless the delivery is a call. */
-    @Nullable
-    RequestTag tagOf(PendingDelivery delivery, ActorEndpoint receiver) {
-        return delivery.entry.message().isCall() ? calls().tagOf(delivery.entry, receiver) : null;
-    }
-
     boolean isWithdrawn(PendingDelivery delivery) {
         return delivery.entry.message().isCall() && calls().isWithdrawn(delivery.entry);
     }
@@ -473,17 +450,13 @@ public final class OutboxSender {
             if (head != null
                     && head.entry.message().isCall()
                     && head.entry.id().equals(id)
-                    && (head.lastAttempt != null || destination.retry != null && destination.retry.isSet())) {
+                    && (head.lastAttempt != null || destination.awaitsRetry())) {
                 retries.resumeAfterDeadLetter(destination);
             }
         }
     }
 
     // ---- repairs
-
-    DeliveryReplies replies() {
-        return replies;
-    }
 
     /**
      * Returns the destination of a sequence, or null if this program can't resolve its receiver. A sequence that had
@@ -534,13 +507,8 @@ public final class OutboxSender {
             return false;
         }
         closer.passivateWhenDone();
-        closeNow();
-        return true;
-    }
-
-    /** See {@link SequenceSweeper#closeNow}. */
-    void closeNow() {
         sweeper.closeNow();
+        return true;
     }
 
     /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the outcomes of a caller's calls in batches, and then tells the receivers that they can forget the replies.
@@ -37,13 +36,10 @@ final class ReplyReleases {
     private final Activation activation;
     private final ActivationTimer timer;
     private final Map<DeliverySequence, Destination> sequences = new LinkedHashMap<>();
-    private final List<Release> fetched = new ArrayList<>();
+    private final List<Runnable> fetched = new ArrayList<>();
     private final Set<Destination> heldBack = new HashSet<>();
     private long bytes;
     private int uncommitted;
-
-    private record Release(
-            CallPeer receiver, CallSignal signal, @Nullable Destination resumed) {}
 
     ReplyReleases(Activation activation) {
         this.activation = activation;
@@ -72,8 +68,8 @@ final class ReplyReleases {
 
     /** Releases a reply that an inquiry has fetched. */
     void afterFetching(Call call, CallPeer receiver) {
-        fetched.add(
-                new Release(receiver, new CallSignal(CallSignal.Kind.RELEASE, call.sequence(), call.number()), null));
+        var release = new CallSignal(CallSignal.Kind.RELEASE, call.sequence(), call.number());
+        fetched.add(() -> receiver.signal(release, outcome -> {}));
         commitSoon();
     }
 
@@ -91,10 +87,7 @@ final class ReplyReleases {
 
     private void commit() {
         var batch = new ArrayList<>(fetched);
-        sequences.forEach((sequence, to) -> batch.add(new Release(
-                new CallPeer(activation, to.receiver, to.type),
-                new CallSignal(CallSignal.Kind.RELEASE_UP_TO, sequence.id(), sequence.settledUpTo()),
-                bytes > 0 ? to : null)));
+        sequences.forEach((sequence, to) -> batch.add(prepareRelease(sequence, to)));
         fetched.clear();
         sequences.clear();
         bytes = 0;
@@ -102,14 +95,19 @@ final class ReplyReleases {
         activation.parts.calls().writeSoon();
         activation.afterWrite(() -> {
             uncommitted--;
-            batch.forEach(each -> each.receiver().signal(each.signal(), outcome -> resume(each.resumed())));
+            batch.forEach(Runnable::run);
         });
     }
 
-    /** Ends the backoff of a channel for which the release has made room. */
-    private void resume(@Nullable Destination to) {
-        if (to != null && heldBack.remove(to) && to.retry != null && to.retry.isSet()) {
-            to.retry.setWithin(0);
-        }
+    /** Returns the task that releases the replies so far, and ends the channel's backoff if that has made room. */
+    private Runnable prepareRelease(DeliverySequence sequence, Destination to) {
+        var receiver = new CallPeer(activation, to.receiver, to.type);
+        var release = new CallSignal(CallSignal.Kind.RELEASE_UP_TO, sequence.id(), sequence.settledUpTo());
+        boolean makesRoom = bytes > 0;
+        return () -> receiver.signal(release, outcome -> {
+            if (makesRoom && heldBack.remove(to)) {
+                to.retrySoon();
+            }
+        });
     }
 }

@@ -37,17 +37,10 @@ public final class RunningRepairs implements PartRepairs.Listener {
         }
         var outcome = new PartRepairs(activation.parts, this, activation.system.events(), activation.wallMillis())
                 .apply(repair);
-        activation.write(new DeferredEffect() {
-            @Override
-            public void release() {
-                done.accept(outcome);
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                done.accept(ActorRepair.Outcome.unfinished(reason + ": " + Descriptions.describe(cause)));
-            }
-        });
+        activation.write(DeferredEffect.of(
+                () -> done.accept(outcome),
+                (reason, cause) ->
+                        done.accept(ActorRepair.Outcome.unfinished(reason + ": " + Descriptions.describe(cause)))));
         activation.host.wake();
     }
 
@@ -59,7 +52,7 @@ public final class RunningRepairs implements PartRepairs.Listener {
                 && delivery != null
                 && (!delivery.isCommitted
                         || delivery.isHandled
-                        || sender.get().replies().isQueued(destination));
+                        || sender.get().replies.isQueued(destination));
     }
 
     @Override
@@ -72,8 +65,8 @@ public final class RunningRepairs implements PartRepairs.Listener {
                 ? activation.parts.outbox().findPending(EffectIds.base(id))
                 : null;
         var destination = entry == null ? null : sender.get().reopen(entry.sequence());
-        if (destination != null && destination.retry != null && destination.retry.isSet()) {
-            destination.retry.setWithin(0);
+        if (destination != null) {
+            destination.retrySoon();
         }
         return isFailing;
     }

@@ -58,10 +58,7 @@ final class SenderTerms {
 
     /** Returns the terms of a delivery in the outbox. */
     DeliveryTerms of(Destination to, PendingDelivery delivery) {
-        return of(to, delivery, delivery.content);
-    }
-
-    private DeliveryTerms of(Destination to, PendingDelivery delivery, @Nullable Object content) {
+        var content = delivery.content;
         var stored = delivery.entry.message();
         var terms = stored.terms();
         if (terms != null) {
@@ -75,8 +72,8 @@ final class SenderTerms {
 
     /** Returns the terms to send with an attempt, or null for a receiver that can't store them. */
     @Nullable
-    DeliveryTerms ofAttempt(Destination to, PendingDelivery delivery, Object content) {
-        return to.channel.isPipelined() ? of(to, delivery, content).onChannel(channel) : null;
+    DeliveryTerms ofAttempt(Destination to, PendingDelivery delivery) {
+        return to.channel.isPipelined() ? of(to, delivery).onChannel(channel) : null;
     }
 
     /** An undecodable message never reaches an external system, so it gets the attempts of a durable receiver. */

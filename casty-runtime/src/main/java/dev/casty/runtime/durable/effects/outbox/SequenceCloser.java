@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.StoredMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -144,33 +145,28 @@ final class SequenceCloser {
 
         /** The request is sent as the last delivery with the number 0, because every version can decode that. */
         void send(ActorEndpoint receiver) {
-            var carrier = carrier();
-            if (carrier == null) {
+            var confirmed = sequence.lastConfirmed();
+            var carrier = confirmed == null ? null : decode(confirmed.message());
+            if (confirmed == null || carrier == null) {
                 finish();
                 return;
             }
             var position = DeliveryPosition.closing(
                     sequence.id(), activation.generation(), !isUrgent, destination.mayHaveCopies(activation));
+            // A node that predates deliveries would handle an untagged carrier as a message.
             inFlight = new DeliveredMessage(
                             carrier,
                             receiver,
                             position,
                             activation.system.events(),
                             (request, outcome) -> activation.runInTurn(() -> answered(request, outcome.cause())))
-                    .withTag(isCarriedByCall() ? RequestTag.WITHDRAWAL : null);
+                    .withTag(confirmed.message().isCall() ? RequestTag.WITHDRAWAL : null);
             inFlight.transmit();
         }
 
-        /** A node that predates deliveries would handle an untagged carrier as a message. */
-        private boolean isCarriedByCall() {
-            var last = sequence.lastConfirmed();
-            return last != null && last.message().isCall();
-        }
-
-        private @Nullable Object carrier() {
-            var last = sequence.lastConfirmed();
+        private @Nullable Object decode(StoredMessage carrier) {
             try {
-                return last == null ? null : last.message().decode(destination.type, activation.surroundings());
+                return carrier.decode(destination.type, activation.surroundings());
             } catch (RuntimeException undecodable) {
                 return null;
             }

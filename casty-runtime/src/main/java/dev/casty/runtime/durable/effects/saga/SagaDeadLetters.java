@@ -42,13 +42,10 @@ record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) 
     void keepUnsent(GeneratedRef to, Object message) {
         var cause = "it undoes a step whose own calls and deliveries had no effect. Drop it, unless it is meant to"
                 + " reverse that step's external work";
-        var id = activation
-                .parts
-                .outbox()
-                .addDeadLetter(
-                        activation.openSequence(to, null),
-                        activation.encode(message, to.actorType()),
-                        activation.noteDeadLetter(cause, 0));
+        var outbox = activation.parts.outbox();
+        var sequence = activation.openSequence(to, null);
+        var stored = activation.encode(message, to.actorType());
+        var id = outbox.addDeadLetter(sequence, stored, activation.noteDeadLetter(cause, 0));
         report(to.path(), message, cause, id);
     }
 

@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable.effects.saga;
 
-import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.context.WaitingSagas;
+import dev.casty.runtime.durable.effects.outbox.CallPeer;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
@@ -14,13 +14,11 @@ import dev.casty.saga.Resolve;
 import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
 import dev.casty.spi.ActorCell;
-import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
 import dev.casty.spi.SagaProgress;
 import dev.casty.spi.SagaStep;
-import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -127,6 +125,11 @@ final class SagaDriver<R extends @Nullable Object> {
     /** After a rollback, fields that are derived from the state are stale until the next message. */
     void rolledBack() {
         defersConditions = session.activation.type().mayHoldDerivedState();
+    }
+
+    /** Stores the message for a later step, or removes it if it is null. */
+    void setEarly(String step, SagaProgress.@Nullable Early message) {
+        saga.sagaProgress(progress().withEarly(step, message));
     }
 
     private void saveProgress(Instant since) {
@@ -281,13 +284,11 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     private void repeatCalls() {
-        var surroundings = session.activation.surroundings();
         var refused = session.notes.refusedCalls();
         session.notes.clearRefusedCalls();
         for (var each : refused) {
-            var address = new Unpacker(Unpooled.wrappedBuffer(each.receiver()), surroundings);
-            var to = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
-            var message = each.message().decode(to.actorType(), surroundings);
+            var to = CallPeer.refAt(each.receiver(), session.activation);
+            var message = each.message().decode(to.actorType(), session.activation.surroundings());
             session.sender.get().deliver(to, message, DeliveryTerms.Kind.ORDINARY, CallSender.NO_TIMEOUT);
         }
     }
@@ -323,7 +324,7 @@ final class SagaDriver<R extends @Nullable Object> {
         for (var step : List.copyOf(progress().early().keySet())) {
             var early = Objects.requireNonNull(progress().early().get(step), step);
             session.deadLetters.keep(early, "the saga has ended without running the step " + step);
-            saga.sagaProgress(progress().withEarly(step, null));
+            setEarly(step, null);
         }
         session.notes.ended();
         remind(session.activation.type().requestRetention(), DELETION);

@@ -7,8 +7,6 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.saga.StepRefusedException;
-import dev.casty.spi.GeneratedContext;
-import dev.casty.spi.SagaActor;
 import dev.casty.spi.SagaProgress;
 import java.util.Arrays;
 import java.util.NoSuchElementException;
@@ -18,13 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Takes each message for a saga to one outcome. It is handled now, stored for a later step, or refused. If no sender
  * waits for that refusal, the message becomes a dead letter.
  */
-record SagaInbox(
-        SagaActor<?> saga,
-        GeneratedContext<?> context,
-        SagaSession session,
-        SagaDriver<?> driver,
-        SagaMethods methods,
-        Way way) {
+record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods, Way way) {
     /** The cause of the dead letters that a start takes back. It is stored. */
     private static final String BEFORE_START = "it has arrived before the saga's start";
 
@@ -39,7 +31,7 @@ record SagaInbox(
         if (way == Way.ONCE) {
             throw notStarted(); // a refusal would be stored, and repeated
         }
-        context.refuse(notStarted());
+        methods.context().refuse(notStarted());
     }
 
     void holdUntilStart(Object message) {
@@ -84,7 +76,7 @@ record SagaInbox(
                     Arrays.equals(stored.encodedMessage(), encode(message).encodedMessage());
             return reject(message, "already has a message for the step " + step, isRepetition);
         } else if (!state.step().equals(step) || state.stage() == Stage.DECIDING) {
-            saga.sagaProgress(driver.progress().withEarly(step, encode(message)));
+            driver.setEarly(step, encode(message));
             return true;
         }
         var refusal = receive(message);
@@ -115,7 +107,7 @@ record SagaInbox(
     /** Refuses a message of the application. If no sender learns of that, the message is kept. */
     void refuseOrKeep(Object message, Throwable refusal) {
         if (way.isAnswered()) {
-            context.refuse(refusal);
+            methods.context().refuse(refusal);
         } else {
             session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
             session.activation.turn.recordsRefusal();
@@ -124,16 +116,15 @@ record SagaInbox(
 
     /** The runtime reports the refusal of a delivery, but not that of a plain message. */
     void refuse(Object message, Throwable cause) {
-        context.refuse(cause);
+        methods.context().refuse(cause);
         if (way == Way.SEND) {
             var activation = session.activation;
             var reason = "the saga has refused it: " + Descriptions.describe(cause);
+            var event = new SystemEvent.DeadLetter(activation.path, message, reason);
             activation
                     .system
                     .events()
-                    .publishRefusedEffect(
-                            new SystemEvent.DeadLetter(activation.path, message, reason),
-                            activation.type().actorClass());
+                    .publishRefusedEffect(event, activation.type().actorClass());
         }
     }
 
@@ -172,7 +163,7 @@ record SagaInbox(
 
     private void forget(String step) {
         if (driver.progress().early().containsKey(step)) {
-            saga.sagaProgress(driver.progress().withEarly(step, null));
+            driver.setEarly(step, null);
             session.notes.setEarly(step, null);
         }
     }

@@ -49,8 +49,6 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         methods = new SagaMethods(saga, context, session, refusals);
         steps = new SagaSteps(context, session, driver, methods);
         inbox = new SagaInbox(
-                saga,
-                context,
                 session,
                 driver,
                 methods,
