@@ -175,14 +175,14 @@ record EntryFormat(ActorType<?, ?> type) {
 
     // ---- containers
 
-    private static <T> void writeOptional(Packer out, @Nullable T value, BiConsumer<Packer, T> writer) {
+    static <T> void writeOptional(Packer out, @Nullable T value, BiConsumer<Packer, T> writer) {
         out.packBoolean(value != null);
         if (value != null) {
             writer.accept(out, value);
         }
     }
 
-    private static <T> @Nullable T readOptional(Unpacker in, Function<Unpacker, T> reader) {
+    static <T> @Nullable T readOptional(Unpacker in, Function<Unpacker, T> reader) {
         return in.unpackBoolean() ? reader.apply(in) : null;
     }
 

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The wire format of the steps and results of one participant. Messages and replies have the form in which a state stores them,
@@ -94,10 +93,8 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                 case StepResult.Replied(var reply) -> {
                     out.packInt(REPLIED);
                     if (step instanceof Step.Handle(var content)) {
-                        writeValue(
-                                out,
-                                StoredReply.done(reply, type.codecs(), numberOf(content), this::encode)
-                                        .value());
+                        var stored = StoredReply.done(reply, type.codecs(), numberOf(content), this::encode);
+                        writeValue(out, stored.value());
                     }
                 }
                 case StepResult.Confirmed confirmed -> {
@@ -111,7 +108,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                     out.packInt(FAILED);
                     writeConstant(out, failed.kind());
                     out.packString(failed.text());
-                    writeCause(out, failed.cause());
+                    EntryFormat.writeOptional(out, failed.cause(), this::writeCause);
                 }
             }
         });
@@ -132,25 +129,23 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                         readConstant(in, StepResult.EarlierRun.values()),
                         new EntryFormat(type).read(in));
             case FAILED ->
-                new StepResult.Failed(readConstant(in, StepResult.Kind.values()), in.unpackString(), readCause(in));
+                new StepResult.Failed(
+                        readConstant(in, StepResult.Kind.values()),
+                        in.unpackString(),
+                        EntryFormat.readOptional(in, this::readCause));
             default -> throw new CodecException("unknown result of a transaction's step");
         };
     }
 
-    private void writeCause(Packer out, @Nullable Throwable cause) {
-        out.packBoolean(cause != null);
-        if (cause != null) {
-            var stored = StoredReply.refused(cause, type.codecs(), this::encode);
-            writeValue(out, stored.value());
-            out.packString(stored.reason());
-        }
+    private void writeCause(Packer out, Throwable cause) {
+        var stored = StoredReply.refused(cause, type.codecs(), this::encode);
+        writeValue(out, stored.value());
+        out.packString(stored.reason());
     }
 
-    private @Nullable Throwable readCause(Unpacker in) {
-        return in.unpackBoolean()
-                ? new StoredReply(StoredReply.State.REFUSED, readValue(in), in.unpackString())
-                        .exception(type.codecs(), surroundings)
-                : null;
+    private Throwable readCause(Unpacker in) {
+        return new StoredReply(StoredReply.State.REFUSED, readValue(in), in.unpackString())
+                .exception(type.codecs(), surroundings);
     }
 
     // ---- values

@@ -167,23 +167,22 @@ public final class Erasure implements Rewrite {
                 ? List.of()
                 : activation.persistence.state().unknownFields();
         if (deadLetters > 0) {
-            LoggerFactory.getLogger(Erasure.class)
-                    .warn(
-                            "The erasure of {} has kept {} dead letters without a @Sensitive component. They are"
-                                    + " removed once they have been resent or dropped",
-                            activation.path,
-                            deadLetters);
+            warn(
+                    "The erasure of {} has kept {} dead letters without a @Sensitive component. They are"
+                            + " removed once they have been resent or dropped",
+                    deadLetters);
         }
-        problems.forEach(each -> LoggerFactory.getLogger(Erasure.class)
-                .warn("The erasure of {} is incomplete: {}", activation.path, each));
+        problems.forEach(each -> warn("The erasure of {} is incomplete: {}", each));
         if (!fields.isEmpty()) {
-            LoggerFactory.getLogger(Erasure.class)
-                    .warn(
-                            "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
-                                    + " not @Sensitive. If they were removed, discard them with @Dropped",
-                            activation.path,
-                            fields);
+            warn(
+                    "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
+                            + " not @Sensitive. If they were removed, discard them with @Dropped",
+                    fields);
         }
+    }
+
+    private void warn(String format, Object detail) {
+        LoggerFactory.getLogger(Erasure.class).warn(format, activation.path, detail);
     }
 
     /** Removes what the effects that were pending at an erasure have left behind. */

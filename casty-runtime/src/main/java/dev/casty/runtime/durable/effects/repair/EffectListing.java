@@ -16,6 +16,7 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
@@ -108,24 +109,15 @@ public final class EffectListing {
             parts.requests().all().stream().filter(Request::isUnannounced).forEach(this::addDeferredReply);
         }
         if (parts.hasStash()) {
-            parts.stash()
-                    .items()
-                    .forEach(each -> add(
-                            each.id() + EffectIds.STASHED,
-                            Kind.STASHED,
-                            self(),
-                            each.message().simpleName(),
-                            knownSince));
+            for (var each : parts.stash().items()) {
+                addOwn(each.id() + EffectIds.STASHED, Kind.STASHED, each.message(), knownSince);
+            }
         }
         if (parts.hasReminders() && (includesScheduled || !obstacle.isEmpty() || !failures.isEmpty())) {
             parts.reminders()
                     .all()
-                    .forEach(each -> add(
-                            EffectIds.of(each),
-                            Kind.REMINDER,
-                            self(),
-                            each.message().simpleName(),
-                            Instant.ofEpochMilli(each.dueMillis())));
+                    .forEach(each -> addOwn(
+                            EffectIds.of(each), Kind.REMINDER, each.message(), Instant.ofEpochMilli(each.dueMillis())));
         }
     }
 
@@ -164,20 +156,21 @@ public final class EffectListing {
     private void addCall(CallTable.Call call) {
         var since = Instant.ofEpochMilli(call.deadlineMillis() - call.timeoutMillis());
         if (call.reply().isPending()) {
-            add(
-                    call.id(),
-                    Kind.CALL,
-                    receiverAt(call.receiver()),
-                    call.message().simpleName(),
-                    since);
+            var receiver = receiverAt(call.receiver());
+            add(call.id(), Kind.CALL, receiver, call.message().simpleName(), since);
         } else {
-            add(call.id() + EffectIds.RESULT, Kind.REPLY, self(), call.message().simpleName(), since);
+            addOwn(call.id() + EffectIds.RESULT, Kind.REPLY, call.message(), since);
         }
     }
 
     private void addDeferredReply(Request call) {
         var caller = receiverAt(Base64.getDecoder().decode(call.caller()));
         add(EffectIds.ofDeferredReply(call), Kind.REPLY, caller, call.message().simpleName(), knownSince);
+    }
+
+    /** Adds an effect that the actor has to handle itself. */
+    private void addOwn(String id, Kind kind, StoredMessage message, @Nullable Instant since) {
+        add(id, kind, self(), message.simpleName(), since);
     }
 
     private void add(String id, Kind kind, Receiver receiver, String message, @Nullable Instant since) {

@@ -42,9 +42,7 @@ public final class PartRepairs {
         }
 
         /** Ends an effect's backoff, and returns whether it is still failing. */
-        default boolean retry(String id) {
-            return true;
-        }
+        boolean retry(String id);
 
         default void resent(OutboxEntry entry) {}
 
@@ -54,7 +52,7 @@ public final class PartRepairs {
         default void callChanged(String id) {}
 
         /** Called when an effect's failures no longer matter. */
-        default void forget(String id) {}
+        void forget(String id);
     }
 
     public PartRepairs(StateParts parts, Listener listener, EventBus events, long nowMillis) {

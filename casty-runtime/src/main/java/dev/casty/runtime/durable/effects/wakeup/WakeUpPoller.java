@@ -85,9 +85,8 @@ public final class WakeUpPoller {
     }
 
     private synchronized void scheduleNextPoll() {
-        var waiting = timer;
-        if (waiting != null) {
-            waiting.cancel();
+        if (timer != null) {
+            timer.cancel();
             timer = null;
         }
         if (!isStopped && !isPolling && gate.isOpen() && nextMillis != WakeTime.NEVER) {
