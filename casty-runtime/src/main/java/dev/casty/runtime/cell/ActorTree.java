@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,16 +74,7 @@ public final class ActorTree {
 
     private @Nullable Cell findTopLevel(String name) {
         var found = topLevel.get(name);
-        if (found != null || !NamedCell.isGenerated(name)) {
-            return found;
-        }
-        var anonymous = new @Nullable Cell[1];
-        topLevel.visit(each -> {
-            if (name.equals(each.nameIfAny())) {
-                anonymous[0] = each;
-            }
-        });
-        return anonymous[0];
+        return found != null || !NamedCell.isGenerated(name) ? found : search(topLevel::visit, name);
     }
 
     private static @Nullable Cell findChild(Cell parent, String name) {
@@ -90,14 +82,18 @@ public final class ActorTree {
         if (children == null) {
             return null;
         }
-        var found = new @Nullable Cell[] {Children.named(parent, name)};
-        if (found[0] == null) {
-            children.visit(each -> {
-                if (name.equals(each.nameIfAny())) {
-                    found[0] = each;
-                }
-            });
-        }
+        var found = Children.named(parent, name);
+        return found != null ? found : search(children::visit, name);
+    }
+
+    /** Finds an actor by visiting all of its siblings, because generated names have no index. */
+    private static @Nullable Cell search(Consumer<Consumer<Cell>> siblings, String name) {
+        var found = new @Nullable Cell[1];
+        siblings.accept(each -> {
+            if (name.equals(each.nameIfAny())) {
+                found[0] = each;
+            }
+        });
         return found[0];
     }
 }

@@ -262,11 +262,7 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void removeWatcher(Watcher watcher) {
-        find(cell -> {
-            if (cell != null) {
-                cell.removeWatcher(watcher);
-            }
-        });
+        ifFound(cell -> cell.removeWatcher(watcher));
     }
 
     @Override
@@ -276,13 +272,15 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void requestStop() {
-        find(PathTarget::stop);
+        ifFound(Cell::requestStop);
     }
 
-    private static void stop(@Nullable Cell cell) {
-        if (cell != null) {
-            cell.requestStop();
-        }
+    private void ifFound(Consumer<Cell> action) {
+        find(cell -> {
+            if (cell != null) {
+                action.accept(cell);
+            }
+        });
     }
 
     @Override
