@@ -71,7 +71,7 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
-    <!-- The peers. See docs/decisions/benchmark-peers.md for why these were chosen. -->
+    <!-- The peers. See docs/decisions/benchmark-method.md#peers for why these were chosen. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_2.13</artifactId>

@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
  *
  * <p>Run it with {@code mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec
  * -Dexec.mainClass=dev.casty.benchmarks.compile.CompileTime}, which takes about ten minutes. The results are in
- * docs/decisions/compile-time.md.
+ * docs/decisions/codecs.md#compile-time.
  */
 public final class CompileTime {
     private static final int ACTORS = 300;

@@ -8,7 +8,7 @@ import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Workload;
 import java.util.Set;
 
-/** The implementations that the workloads compare. See docs/decisions/benchmark-peers.md for why these were chosen. */
+/** The implementations that the workloads compare. See docs/decisions/benchmark-method.md for why these were chosen. */
 enum Peer {
     /** Casty with all features and defaults. */
     CASTY("Casty") {
