@@ -33,11 +33,6 @@ public record CellInspection(
         });
     }
 
-    /** Runs a short task on the actor's thread, between two messages. */
-    public static void runInTurn(Cell actor, Runnable task) {
-        actor.runInTurn(task);
-    }
-
     private static CellInspection of(Cell actor) {
         try {
             return read(actor);

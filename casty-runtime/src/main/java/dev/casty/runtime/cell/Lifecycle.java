@@ -306,10 +306,8 @@ final class Lifecycle {
     private static void runStopHook(Cell cell, Object instance, boolean hadEffects) {
         var persistence = cell.persistence();
         if (hadEffects && persistence != null && persistence.isTombstone()) {
-            cell.turn()
-                    .commit(
-                            null,
-                            List.of()); // outcomes that were written with the hook's change would begin an incarnation
+            // Outcomes that were written with the hook's change would begin an incarnation.
+            cell.turn().commit(null, List.of());
         }
         runLastHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
         if (persistence != null) {

@@ -122,8 +122,7 @@ final class Replier {
         if (isStored) {
             throwIfFailed(cell, stage, message);
         } else if (Policy.of(cell.type()).rollsBackEveryRefusal()) {
-            // After any other failure, the stage's callbacks may have compensated the handler's change on another
-            // thread.
+            // After any other failure, a callback on another thread may have compensated the handler's change.
             var failure = directFailureOf(stage);
             if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
                 return;

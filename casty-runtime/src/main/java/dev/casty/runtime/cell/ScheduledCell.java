@@ -147,7 +147,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
      */
     @Override
     public final void tell(Object element) {
-        // Duplicates the fast path of Asking.tell, to save one level of inlining between two turns.
+        // Duplicates the fast path of Sending.tell, to save one level of inlining between two turns.
         int epoch = ListenerEpoch.current();
         if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch)) && EffectHolder.current() == null) {
             deliver(element);
@@ -262,7 +262,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     /** Runs a short task on the actor's thread, between two messages. */
-    final void runInTurn(Runnable task) {
+    public final void runInTurn(Runnable task) {
         tellSystem(new SystemMessage.Run(task));
     }
 

@@ -137,7 +137,7 @@ final class CrossThreadEffects {
         queue.add(submission);
         boolean wasBlocked = blocked;
         if (!wasBlocked && !ended) {
-            appender.settleRequest.run();
+            appender.requestSettling();
         } else if (queue.remove(submission)) {
             // The actor is blocked or has ended, so this thread decides.
             var lost = ownershipLoss();
@@ -184,7 +184,7 @@ final class CrossThreadEffects {
         var source = submitted;
         for (var each = source == null ? null : source.peek(); source != null && each != null; each = source.peek()) {
             if (canDetect && awaitsDetection(each)) {
-                appender.settleRequest.run();
+                appender.requestSettling();
                 return;
             } else if (source.remove(each)) {
                 admit(each, queue);

@@ -219,14 +219,14 @@ public final class DeferredEffects {
     private void expectReceipts() {
         appender.notifyOfReceipts(!queue.isEmpty());
         if (queue.hasReleasable(appender.lastDurable())) {
-            appender.settleRequest.run(); // the receipt arrived before notifications were enabled
+            appender.requestSettling(); // the receipt arrived before notifications were enabled
         }
     }
 
     /** Releases the effects of durable changes, and rejects those of failed ones. Returns the failure, or null. */
     @Nullable
     JournalException settle() {
-        appender.settleRequest.reset();
+        appender.beginSettling();
         // Read the failure first, so that every change that became durable before it is seen as durable.
         var cause = appender.failure();
         crossThread.drainTo(queue, true);

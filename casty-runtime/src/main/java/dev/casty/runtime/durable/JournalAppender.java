@@ -18,6 +18,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -48,8 +49,8 @@ final class JournalAppender {
 
     final OpenJournal journal;
     final Dispatcher dispatcher;
-    /** Called after a failure, and after each receipt while notifications are enabled. */
-    final SettleRequest settleRequest;
+    private final PersistentActor actor;
+    private final AtomicBoolean isSettleRequested = new AtomicBoolean();
 
     private final BooleanSupplier isOutdated;
 
@@ -84,7 +85,7 @@ final class JournalAppender {
         this.key = key;
         this.journal = journal;
         this.dispatcher = dispatcher;
-        settleRequest = new SettleRequest(actor);
+        this.actor = actor;
         isOutdated = tenure == null ? CommitEntry.NEVER_OUTDATED : () -> failure != null || tenure.isBusyElsewhere();
     }
 
@@ -112,7 +113,7 @@ final class JournalAppender {
         var entry = newEntry(null, null, Attachments.NONE, effects);
         boolean isStamped = kind != Entry.Kind.DELETION
                 && payload.length <= Math.min(MAX_STAMPED_BYTES, maxEntryBytes() - EntryStamp.MAX_BYTES);
-        var stamped = isStamped ? stamp(payload, messageName()) : payload;
+        var stamped = isStamped ? stamp(payload, actor.messageName()) : payload;
         commit(kind, new EntryContent.Sealed(stamped, state, attached), entry);
         if (kind != Entry.Kind.SNAPSHOT) {
             lastChange = lastAppended;
@@ -157,7 +158,7 @@ final class JournalAppender {
     }
 
     PersistentActor actor() {
-        return settleRequest.actor();
+        return actor;
     }
 
     /** Returns the size of the largest entry that the journal takes. */
@@ -165,13 +166,9 @@ final class JournalAppender {
         return journal.maxPayloadBytes(key);
     }
 
-    private String messageName() {
-        return actor().messageName();
-    }
-
     /** Thread-safe, so that coalesced changes are stamped only once, when they are written. */
     byte[] stamp(byte[] payload, String message) {
-        return new EntryStamp(actor().wallMillis(), message).appendTo(payload);
+        return new EntryStamp(actor.wallMillis(), message).appendTo(payload);
     }
 
     private CoalescedEntry newEntry(
@@ -180,7 +177,7 @@ final class JournalAppender {
             Attachments attached,
             List<DeferredEffect> effects) {
         OUTSTANDING_RECEIPTS.getAndAdd(this, 1);
-        return new CoalescedEntry(this, ++lastAppended, changes, messageName(), state, attached, effects);
+        return new CoalescedEntry(this, ++lastAppended, changes, actor.messageName(), state, attached, effects);
     }
 
     /** Computes the state on the actor's thread, rather than on the journal's, which all actors share. */
@@ -205,7 +202,7 @@ final class JournalAppender {
         var entry = latest;
         return entry != null
                 && entry.changes() != null
-                && entry.coalesce(merged, messageName(), queryableState(merged.queryable()), attached, effects);
+                && entry.coalesce(merged, actor.messageName(), queryableState(merged.queryable()), attached, effects);
     }
 
     // ---- receipts, on any thread
@@ -241,7 +238,7 @@ final class JournalAppender {
         if (failure == null) {
             failure = cause;
         }
-        settleRequest.run();
+        requestSettling();
     }
 
     private void received() {
@@ -252,8 +249,19 @@ final class JournalAppender {
         }
         // Read the flag after publishing the receipt. expect()'s callers do the reverse, so one side sees the other.
         if (notifiesOfReceipts || failure != null) {
-            settleRequest.run();
+            requestSettling();
         }
+    }
+
+    /** Asks the actor to process its receipts, unless it has been asked since it last did. */
+    void requestSettling() {
+        if (isSettleRequested.compareAndSet(false, true)) {
+            actor.settleSoon();
+        }
+    }
+
+    void beginSettling() {
+        isSettleRequested.set(false);
     }
 
     /**

@@ -74,7 +74,7 @@ final class SnapshotWriter {
                         "Encoding the snapshot of {} in the background failed; the actor will retry", appender.key, e);
             } finally {
                 result = bytes;
-                appender.settleRequest.run();
+                appender.requestSettling();
             }
         }
 

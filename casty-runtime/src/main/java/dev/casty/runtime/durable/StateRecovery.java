@@ -118,7 +118,7 @@ public final class StateRecovery {
         var read = state.decode(stored.entries());
         var previous = state.tracker();
         if (previous != null) {
-            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the appender.journal's
+            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
         }
         writer.resumeAfter(stored.entries());
         effects.invalidateRejected();

@@ -14,6 +14,7 @@ import dev.casty.runtime.storage.commit.Commit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -429,14 +430,10 @@ public final class Turn {
             }
         }
         var input = actor.input();
-        // The asker of an earlier message keeps waiting, unless its ReplyTo may have been in a field that isn't
-        // restored.
-        effects()
-                .discardAndContinue(
-                        cause,
-                        isRefusal,
-                        hadChanged,
-                        each -> input.isAnsweredBy(each) || each instanceof HeldReply && !mayHoldDerivedState);
+        // An earlier asker keeps waiting, unless its ReplyTo may have been in a field that isn't restored.
+        Predicate<DeferredEffect> isSuperseded =
+                each -> input.isAnsweredBy(each) || each instanceof HeldReply && !mayHoldDerivedState;
+        effects().discardAndContinue(cause, isRefusal, hadChanged, isSuperseded);
         input.rolledBack();
         staleCause = isStale && staleCause == null ? cause : staleCause;
     }

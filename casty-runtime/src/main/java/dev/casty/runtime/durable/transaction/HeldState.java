@@ -196,10 +196,8 @@ final class HeldState {
             staged.forEach(each -> each.receipt().safe());
             var parts = persistence.state().partsIfAny();
             if (parts != null && hasEntries()) {
-                turn.actor()
-                        .wakeAt(
-                                parts.wakeMillis(),
-                                persistence.journal()); // again, because a poll may have preceded the commit
+                // Again, because a poll may have preceded the commit.
+                turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
             }
         });
     }
