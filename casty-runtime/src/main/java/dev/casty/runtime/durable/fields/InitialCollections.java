@@ -1,10 +1,10 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.runtime.durable.raw.WeakIdentityKey;
 import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
 import dev.casty.spi.StateType;
 import java.lang.ref.ReferenceQueue;
-import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +25,7 @@ public final class InitialCollections {
     private static final ReferenceQueue<Object> COLLECTED = new ReferenceQueue<>();
 
     /** The claimed collections. Those that have been refilled map to their original contents. */
-    private static final Map<Key, byte[]> CLAIMED = new ConcurrentHashMap<>();
+    private static final Map<WeakIdentityKey, byte[]> CLAIMED = new ConcurrentHashMap<>();
 
     private static final ClassValue<AtomicBoolean> HAS_INSTANCE = new ClassValue<>() {
         @Override
@@ -47,7 +47,7 @@ public final class InitialCollections {
                     : null;
             if (collection != null
                     && !ElementEncoder.isImmutable(collection)
-                    && !CLAIMED.containsKey(new Key(collection))
+                    && !CLAIMED.containsKey(new WeakIdentityKey(collection, COLLECTED))
                     && (!HAS_INSTANCE.get(type.getClass()).get() || !FieldContents.isEmpty(collection))) {
                 return true;
             }
@@ -102,27 +102,6 @@ public final class InitialCollections {
         var collection = FieldContents.of(type, actor, field).collection();
         return collection == null || ElementEncoder.isImmutable(collection)
                 ? UNTOUCHED
-                : CLAIMED.putIfAbsent(new Key(collection), contents);
-    }
-
-    /** Identifies a collection without keeping it alive. */
-    private static final class Key extends WeakReference<Object> {
-
-        private final int hash;
-
-        Key(Object collection) {
-            super(collection, COLLECTED);
-            hash = System.identityHashCode(collection);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return this == other || other instanceof Key key && !refersTo(null) && refersTo(key.get());
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
+                : CLAIMED.putIfAbsent(new WeakIdentityKey(collection, COLLECTED), contents);
     }
 }

@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.raw;
 
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
-import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * that a handler has created never had those components.
  */
 public final class OriginalForm {
-    private static final Map<Instance, OriginalForm> FORMS = new ConcurrentHashMap<>();
+    private static final Map<WeakIdentityKey, OriginalForm> FORMS = new ConcurrentHashMap<>();
     private static final ReferenceQueue<Object> UNREACHABLE = new ReferenceQueue<>();
 
     private final byte[] bytes;
@@ -30,7 +29,7 @@ public final class OriginalForm {
 
     static void remember(Object message, byte[] bytes, String signature, UnknownComponents components) {
         forgetUnreachable();
-        FORMS.put(new Instance(message, UNREACHABLE), new OriginalForm(bytes, signature, components));
+        FORMS.put(new WeakIdentityKey(message, UNREACHABLE), new OriginalForm(bytes, signature, components));
     }
 
     /** Returns null if the message has no unknown component. Thread-safe. */
@@ -39,12 +38,12 @@ public final class OriginalForm {
             return null;
         }
         forgetUnreachable();
-        return FORMS.get(new Instance(message, null));
+        return FORMS.get(new WeakIdentityKey(message, null));
     }
 
     private static void forgetUnreachable() {
         for (Reference<?> each = UNREACHABLE.poll(); each != null; each = UNREACHABLE.poll()) {
-            FORMS.remove((Instance) each);
+            FORMS.remove((WeakIdentityKey) each);
         }
     }
 
@@ -65,26 +64,5 @@ public final class OriginalForm {
      */
     public byte[] carryInto(byte[] encoded) {
         return components.carry(bytes, encoded, false);
-    }
-
-    /** A weak reference that compares its referent by identity. */
-    private static final class Instance extends WeakReference<Object> {
-        private final int hash;
-
-        Instance(Object message, @Nullable ReferenceQueue<Object> queue) {
-            super(message, queue);
-            hash = System.identityHashCode(message);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            var message = get();
-            return this == other || message != null && other instanceof Instance that && that.refersTo(message);
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
     }
 }
