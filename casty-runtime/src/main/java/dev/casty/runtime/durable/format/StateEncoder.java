@@ -8,8 +8,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,14 @@ public final class StateEncoder {
     }
 
     /** Encodes an array of elements. Returns null if there are none. */
-    public byte @Nullable [] encodeAll(List<Consumer<Packer>> elements) {
+    public <T> byte @Nullable [] encodeAll(Collection<T> elements, BiConsumer<T, Packer> writer) {
         return elements.isEmpty()
                 ? null
                 : encode(out -> {
                     out.packArrayHeader(elements.size());
-                    elements.forEach(each -> each.accept(out));
+                    for (var each : elements) {
+                        writer.accept(each, out);
+                    }
                 });
     }
 

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,12 +79,6 @@ public final class ActivationRecord implements StatePart {
 
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        var spec = current;
-        return spec == null
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(1);
-                    out.packBinary(spec);
-                });
+        return current == null ? null : encoder.encodeAll(List.of(current), (spec, out) -> out.packBinary(spec));
     }
 }

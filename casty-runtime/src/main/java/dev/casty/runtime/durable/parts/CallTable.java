@@ -67,6 +67,10 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         private Call with(boolean orphan, StoredReply outcome) {
             return new Call(sequence, number, receiver, message, deadlineMillis, timeoutMillis, orphan, outcome);
         }
+
+        private Call withDeadline(long millis) {
+            return new Call(sequence, number, receiver, message, millis, timeoutMillis, isOrphan, reply);
+        }
     }
 
     CallTable() {
@@ -95,17 +99,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
 
     /** Moves a deadline after the wall clock has jumped. */
     public void moveDeadline(Call call, long deadlineMillis) {
-        note(
-                call.id(),
-                new Call(
-                        call.sequence(),
-                        call.number(),
-                        call.receiver(),
-                        call.message(),
-                        deadlineMillis,
-                        call.timeoutMillis(),
-                        call.isOrphan(),
-                        call.reply()));
+        note(call.id(), call.withDeadline(deadlineMillis));
     }
 
     /** Returns the number of calls that the current incarnation has made. */
@@ -182,11 +176,8 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
             active += sign;
         }
         if (call.isPromised() || !call.reply().isPending()) {
-            waitingBytes += (long) sign
-                    * (ENTRY_BYTES
-                            + call.receiver().length
-                            + call.message().bytes().length
-                            + call.reply().bytes());
+            int messageBytes = call.message().bytes().length + call.reply().bytes();
+            waitingBytes += (long) sign * (ENTRY_BYTES + call.receiver().length + messageBytes);
         }
     }
 
@@ -200,9 +191,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         out.packLong(call.sequence());
         out.packLong(call.number());
         out.packBinary(call.receiver());
-        out.packString(call.message().type());
-        out.packString(call.message().signature());
-        out.packBinary(call.message().bytes());
+        call.message().write(out);
         out.packLong(call.deadlineMillis());
         out.packLong(call.timeoutMillis());
         out.packBoolean(call.isOrphan());

@@ -233,11 +233,11 @@ public final class DeduplicationTable implements StatePart {
     @Override
     public byte @Nullable [] change(StateEncoder encoder) {
         if (unwritten.isEmpty()) {
-            return encode(changed, encoder);
+            return encoder.encodeAll(changed, Mark::write);
         }
         var all = new ArrayList<>(unwritten);
         all.addAll(changed);
-        return encode(all, encoder);
+        return encoder.encodeAll(all, Mark::write);
     }
 
     @Override
@@ -264,17 +264,6 @@ public final class DeduplicationTable implements StatePart {
         var kept = new ArrayList<>(marks.values());
         kept.removeIf(each -> each.last <= 0);
         kept.sort(Comparator.comparingLong(each -> each.closedMillis));
-        return encode(kept, encoder);
-    }
-
-    private static byte @Nullable [] encode(List<Mark> selected, StateEncoder encoder) {
-        return selected.isEmpty()
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(selected.size());
-                    for (var mark : selected) {
-                        mark.write(out);
-                    }
-                });
+        return encoder.encodeAll(kept, Mark::write);
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,10 @@ public final class DeliverySequence {
     /** Returns the number up to which every delivery is confirmed or dead-lettered. */
     public long settledUpTo() {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
+    }
+
+    Optional<OutboxEntry> findPending(long number) {
+        return pending.stream().filter(each -> each.number() == number).findFirst();
     }
 
     void addLast(OutboxEntry entry) {

@@ -113,12 +113,9 @@ public final class DurableStash implements StatePart {
     public void load(Unpacker in) {
         boolean isRemoved = in.unpackArrayHeader() == REMOVED;
         var id = in.unpackString();
-        if (isRemoved) {
-            drop(id);
-        } else {
-            var item = new Item(id, in.unpackBoolean(), StoredMessage.readWithTerms(in));
-            drop(id);
-            put(item);
+        drop(id);
+        if (!isRemoved) {
+            put(new Item(id, in.unpackBoolean(), StoredMessage.readWithTerms(in)));
         }
     }
 
@@ -130,7 +127,7 @@ public final class DurableStash implements StatePart {
         var elements = new ArrayList<Consumer<Packer>>();
         added.forEach(each -> elements.add(each::write));
         removed.forEach(each -> elements.add(each::writeRemoved));
-        return encoder.encodeAll(elements);
+        return encoder.encodeAll(elements, Consumer::accept);
     }
 
     @Override
@@ -156,8 +153,7 @@ public final class DurableStash implements StatePart {
 
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        return encoder.encodeAll(
-                items().stream().<Consumer<Packer>>map(each -> each::write).toList());
+        return encoder.encodeAll(items(), Item::write);
     }
 
     /** Returns zero (immediately) unless empty, because the actor may have unstashed a message just before it ended. */

@@ -186,10 +186,7 @@ public final class Outbox implements StatePart {
                 .sorted(Comparator.comparingLong(OutboxEntry::number))
                 .forEach(each -> add(new OutboxEntry(ours, each.number(), each.firstNumber(), each.message())));
         for (var dead : theirs.deadLetters) {
-            ours.pending.stream()
-                    .filter(each -> each.number() == dead.entry().number())
-                    .findFirst()
-                    .ifPresent(each -> deadLetterWithChange(each, dead.note()));
+            ours.findPending(dead.entry().number()).ifPresent(each -> deadLetterWithChange(each, dead.note()));
         }
         if (theirs.pending.isEmpty() && theirs.lastNumber > after) {
             changeSequence(
@@ -477,7 +474,7 @@ public final class Outbox implements StatePart {
         if (!retries.isEmpty()) {
             elements.add(out -> OutboxFormat.writeRetries(retries, out));
         }
-        return encoder.encodeAll(elements);
+        return encoder.encodeAll(elements, Consumer::accept);
     }
 
     @Override

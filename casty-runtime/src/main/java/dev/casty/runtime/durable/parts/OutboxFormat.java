@@ -85,10 +85,7 @@ public final class OutboxFormat {
         long number = in.unpackLong();
         var ticket = new QueueTicket(in.unpackLong(), in.unpackLong(), in.unpackLong(), in.unpackLong());
         if (sequence != null) {
-            sequence.pending.stream()
-                    .filter(each -> each.number() == number)
-                    .findFirst()
-                    .ifPresent(each -> each.ticket = ticket);
+            sequence.findPending(number).ifPresent(each -> each.ticket = ticket);
         }
     }
 

@@ -104,10 +104,9 @@ public record PendingErasure(StateParts parts) {
             }
         }
         if (parts.hasCalls()) {
-            parts.calls()
-                    .all()
-                    .forEach(each ->
-                            messages.addAll(List.of(each.message(), each.reply().value())));
+            for (var call : parts.calls().all()) {
+                messages.addAll(List.of(call.message(), call.reply().value()));
+            }
         }
         if (parts.hasRequests()) {
             parts.requests().all().stream()

@@ -135,12 +135,9 @@ public final class Reminders implements StatePart {
 
     /** Removes or advances a reminder that is about to fire. Returns false if it was canceled or replaced. */
     public boolean take(Reminder due) {
+        long interval = due.intervalMillis();
         return contains(due)
-                && change(
-                        due.name(),
-                        due.intervalMillis() == 0
-                                ? null
-                                : due.at(due.dueMillis() + due.intervalMillis(), ++lastNumber));
+                && change(due.name(), interval == 0 ? null : due.at(due.dueMillis() + interval, ++lastNumber));
     }
 
     /** Reverts {@link #take} for a reminder whose message was stashed, unless the handler has changed it since. */
@@ -185,19 +182,14 @@ public final class Reminders implements StatePart {
             return null; // the common case
         }
         before.entrySet().removeIf(each -> each.getValue() == byName.get(each.getKey()));
-        return before.isEmpty()
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(before.size());
-                    for (var name : before.keySet()) {
-                        var current = byName.get(name);
-                        if (current == null) {
-                            Reminder.writeCanceled(name, out);
-                        } else {
-                            current.write(out);
-                        }
-                    }
-                });
+        return encoder.encodeAll(before.keySet(), (name, out) -> {
+            var current = byName.get(name);
+            if (current == null) {
+                Reminder.writeCanceled(name, out);
+            } else {
+                current.write(out);
+            }
+        });
     }
 
     @Override
@@ -215,11 +207,6 @@ public final class Reminders implements StatePart {
 
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        return inOrder.isEmpty()
-                ? null
-                : encoder.encode(out -> {
-                    out.packArrayHeader(inOrder.size());
-                    inOrder.forEach(each -> each.write(out));
-                });
+        return encoder.encodeAll(inOrder, Reminder::write);
     }
 }

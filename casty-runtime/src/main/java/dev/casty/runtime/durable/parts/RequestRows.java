@@ -29,7 +29,7 @@ public final class RequestRows {
 
     /** Returns the request in the form in which a state stores it. */
     public static Request toRequest(RequestRow row) {
-        return new Request(RequestTable.ID + row.id(), 0, 0, row.expiresMillis(), fingerprintOf(row), replyOf(row));
+        return Request.ofId(row.id(), row.expiresMillis(), fingerprintOf(row), replyOf(row));
     }
 
     private static Fingerprint fingerprintOf(RequestRow row) {

@@ -101,12 +101,22 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return new Request(key, 0, 0, expiresMillis, NO_MESSAGE, content);
         }
 
+        /** Creates the entry of an answered once request. */
+        public static Request ofId(String id, long expiresMillis, Fingerprint message, StoredReply reply) {
+            return new Request(ID + id, 0, 0, expiresMillis, message, reply);
+        }
+
         public Request answered(StoredReply answer, long newExpiryMillis) {
             return new Request(key, number, 0, newExpiryMillis, message, answer, caller);
         }
 
         public Request withCaller(String name) {
             return new Request(key, number, stamp, expiresMillis, message, reply, name);
+        }
+
+        private Request erased() {
+            var type = Fingerprint.ofType(message.type());
+            return new Request(key, number, stamp, expiresMillis, type, reply.bytes() > 0 ? ERASED : reply);
         }
 
         /** Returns {@link #ID}, {@link #SOURCE}, {@link #SKIPPED} or {@link #CALL}. */
@@ -237,19 +247,11 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */
     public void eraseReplies() {
-        for (var each : List.copyOf(all())) {
+        for (var each : all()) {
             if (each.key().startsWith(SkippedNumbers.CAUSES) || each.key().equals(INITIAL_VALUES)) {
                 note(each.key(), null);
             } else if (each.prefix().equals(ID) || each.prefix().equals(SOURCE)) {
-                note(
-                        each.key(),
-                        new Request(
-                                each.key(),
-                                each.number(),
-                                each.stamp(),
-                                each.expiresMillis(),
-                                Fingerprint.ofType(each.message().type()),
-                                each.reply().bytes() > 0 ? ERASED : each.reply()));
+                note(each.key(), each.erased());
             }
         }
     }

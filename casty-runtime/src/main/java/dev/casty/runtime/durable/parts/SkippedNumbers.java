@@ -87,16 +87,15 @@ public final class SkippedNumbers {
                         each.number() == number && each.refusal().reason().equals(refusal.reason()))) {
             known.removeIf(each -> each.number() == number);
             known.add(new Cause(number, refusal));
-            while (known.size() > MAX_FAILURES
-                    || known.size() > 1
-                            && known.stream()
-                                            .mapToInt(each -> each.refusal().bytes())
-                                            .sum()
-                                    > MAX_CAUSE_BYTES) {
+            while (known.size() > MAX_FAILURES || known.size() > 1 && bytesOf(known) > MAX_CAUSE_BYTES) {
                 known.removeFirst();
             }
             writeCauses(known);
         }
+    }
+
+    private static int bytesOf(List<Cause> all) {
+        return all.stream().mapToInt(each -> each.refusal().bytes()).sum();
     }
 
     /** Returns the exception of a number that has failed, if it is still stored. */

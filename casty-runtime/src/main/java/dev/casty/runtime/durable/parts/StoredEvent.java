@@ -56,13 +56,12 @@ public record StoredEvent(long run, StoredMessage message) {
     void write(@Nullable StoredEvent previous, Packer out) {
         if (previous != null && continues(previous)) {
             out.packArrayHeader(SHORT);
+            out.packBinary(message.bytes());
         } else {
             out.packArrayHeader(FULL);
             out.packLong(run);
-            out.packString(message.type());
-            out.packString(message.signature());
+            message.write(out);
         }
-        out.packBinary(message.bytes());
     }
 
     private boolean continues(StoredEvent previous) {

@@ -134,6 +134,13 @@ public record StoredMessage(
         return new StoredMessage(in.unpackString(), in.unpackString(), in.unpackBinary());
     }
 
+    /** Writes the message without its terms. */
+    void write(Packer out) {
+        out.packString(type);
+        out.packString(signature);
+        out.packBinary(bytes);
+    }
+
     /** Returns the message's bytes followed by its terms, if it has any. */
     byte[] bytesWithTerms() {
         if (terms == null) {

@@ -142,7 +142,7 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         }
         var signature = codecs.replySignature(message);
         return signature.equals(value.signature())
-                ? codecs.reply(message).read(reader(surroundings))
+                ? codecs.reply(message).read(new Unpacker(Unpooled.wrappedBuffer(value.bytes()), surroundings))
                 : new MessageReader("reply", codecs.reply(message), signature, surroundings)
                         .read(value.bytes(), value.signature());
     }
@@ -170,16 +170,10 @@ public record StoredReply(State state, StoredMessage value, String reason) {
                 : exception;
     }
 
-    private Unpacker reader(Surroundings surroundings) {
-        return new Unpacker(Unpooled.wrappedBuffer(value.bytes()), surroundings);
-    }
-
     @SuppressWarnings("EnumOrdinal") // part of the format
     void write(Packer out) {
         out.packInt(state.ordinal());
-        out.packString(value.type());
-        out.packString(value.signature());
-        out.packBinary(value.bytes());
+        value.write(out);
         out.packString(reason);
     }
 

@@ -79,7 +79,7 @@ final class Tombstone implements StatePart {
 
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        return isDeleted || !orphans.isEmpty() ? encoder.encodeAll(List.of(this::write)) : null;
+        return isDeleted || !orphans.isEmpty() ? encoder.encodeAll(List.of(this), Tombstone::write) : null;
     }
 
     private void write(Packer out) {
