@@ -26,7 +26,7 @@ import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.parts.Fingerprint;
-import dev.casty.runtime.durable.parts.RequestTable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedRef;
@@ -315,14 +315,10 @@ public final class ActorEffects {
      */
     public void commitAnswers(String id, List<RequestMessage> answered, IntFunction<String> newIds) {
         long expiry = answered.getLast().stored().expiresMillis();
-        requests()
-                .store(new RequestTable.Request(
-                        RequestTable.ID + id, 0, 0, expiry, Fingerprint.ofType(""), StoredReply.none("")));
+        requests().store(Request.ofId(id, expiry, Fingerprint.ofType(""), StoredReply.none("")));
         for (int at = 0; at < answered.size(); at++) {
             var each = answered.get(at).stored();
-            requests()
-                    .store(new RequestTable.Request(
-                            RequestTable.ID + newIds.apply(at), 0, 0, expiry, each.message(), each.reply()));
+            requests().store(Request.ofId(newIds.apply(at), expiry, each.message(), each.reply()));
         }
         requests().expiry.schedule();
         activation.writeRefusal(null);
@@ -463,11 +459,9 @@ public final class ActorEffects {
             activation.run(() -> sender().calls().beforePassivation());
         }
         if (parkedRetries() > 0) {
-            activation.system.wakeControl().observeClock();
-            activation
-                    .system
-                    .clockWatch()
-                    .add(activation.path, activation.wallMillis(), activation.host.reactivation());
+            var system = activation.system;
+            system.wakeControl().observeClock();
+            system.clockWatch().add(activation.path, activation.wallMillis(), activation.host.reactivation());
         }
     }
 

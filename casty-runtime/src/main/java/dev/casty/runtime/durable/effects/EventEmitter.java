@@ -96,12 +96,10 @@ public final class EventEmitter {
         if (number < 0) {
             throw cannotEmit(event, "its class is not one of " + type.protocol().messages());
         }
+        var state = activation.persistence.state();
         byte[] bytes;
         try {
-            bytes = activation
-                    .persistence
-                    .state()
-                    .encode(out -> codecs.message(number).write(out, event));
+            bytes = state.encode(out -> codecs.message(number).write(out, event));
         } catch (CodecException e) {
             throw new IllegalArgumentException(
                     cannotEmit(event, String.valueOf(e.getMessage())).getMessage(), e);

@@ -145,15 +145,11 @@ final class OnceAdmission {
     }
 
     private void warnOfSkippedFailure(long number) {
-        activation
-                .system
-                .events()
-                .warn(
-                        activation.type().actorClass(),
-                        activation.path + " will never handle the number " + number
-                                + " of an ordered source, because that failed and the sender has continued with a"
-                                + " later one. Retry a failed number before the next, or send it with once(id) if it"
-                                + " is still needed");
+        var text = activation.path + " will never handle the number " + number
+                + " of an ordered source, because that failed and the sender has continued with a"
+                + " later one. Retry a failed number before the next, or send it with once(id) if it"
+                + " is still needed";
+        activation.system.events().warn(activation.type().actorClass(), text);
     }
 
     /** Records a number of a source whose handler has thrown. */

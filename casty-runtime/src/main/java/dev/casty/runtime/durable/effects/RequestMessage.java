@@ -244,17 +244,15 @@ public final class RequestMessage extends ReceivedEffect {
     /** Adds the request to the current change. The answer is null if the reply is pending. */
     private void store(@Nullable Answer given) {
         long expiryMillis = receiver.expiry.ofNew(tag, given != null);
-        Request entry;
         if (given == null) {
-            entry = new Request(
+            stored = new Request(
                     key, tag.sourceNumber(), stamp, expiryMillis, fingerprint(), StoredReply.PENDING, callerFor(stamp));
         } else {
             long number = isCall() ? RequestTable.IMMEDIATE : tag.sourceNumber();
             var reply = given.encode(isCall(), fingerprint(), activation);
-            entry = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
+            stored = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
         }
-        stored = entry;
-        receiver.handled(this, entry, given);
+        receiver.handled(this, stored, given);
     }
 
     @Override

@@ -140,21 +140,15 @@ final class RequestReceiver {
 
     private RequestMessage describe(Ask ask) {
         var tag = Objects.requireNonNull(ask.tag(), "tag");
+        var codecs = activation.type().codecs();
+        int number = numberOf(ask.message());
         if (ask instanceof DeliveredMessage call) {
-            var type = Fingerprint.ofType(activation.type().codecs().stableName(numberOf(ask.message())));
-            return new RequestMessage(
-                    this,
-                    activation,
-                    ask,
-                    RequestTable.CALL + call.delivery().id(),
-                    new Fingerprint.OfMessage(type, type, 0));
+            var key = RequestTable.CALL + call.delivery().id();
+            var type = Fingerprint.ofType(codecs.stableName(number));
+            return new RequestMessage(this, activation, ask, key, new Fingerprint.OfMessage(type, type, 0));
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
-        var fingerprint = Fingerprint.of(
-                ask.message(),
-                activation.type().codecs(),
-                numberOf(ask.message()),
-                activation.persistence.state()::encode);
+        var fingerprint = Fingerprint.of(ask.message(), codecs, number, activation.persistence.state()::encode);
         return new RequestMessage(this, activation, ask, key, fingerprint);
     }
 
@@ -173,7 +167,7 @@ final class RequestReceiver {
         } else if (stashedDeliveries.isEarly(call, last)) {
             call.rejectAsEarly();
         } else if (kind == RequestTag.Kind.WITHDRAWAL) {
-            return withdraw(request, call);
+            withdraw(request, call);
         } else if (table.calls()
                 .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
             return true;
@@ -197,23 +191,18 @@ final class RequestReceiver {
         }
     }
 
-    private boolean withdraw(RequestMessage request, DeliveredMessage call) {
+    private void withdraw(RequestMessage request, DeliveredMessage call) {
         if (activation.host.status() == EffectHost.Status.DORMANT && !activation.persistence.isStored()) {
             call.rejectAsAbandoned(); // bookkeeping must not create a state
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());
             // Stored like a reply, because a repetition could not tell a withdrawn call from a forgotten one.
             var status = noReply(call.message(), OutcomeCodec.WITHDRAWN);
-            expiry.put(new Request(
-                    request.key,
-                    RequestTable.IMMEDIATE,
-                    0,
-                    expiry.ofWithdrawal(),
-                    request.fingerprint(),
-                    StoredReply.none(status.text())));
+            var reply = StoredReply.none(status.text());
+            long expiryMillis = expiry.ofWithdrawal();
+            expiry.put(new Request(request.key, RequestTable.IMMEDIATE, 0, expiryMillis, request.fingerprint(), reply));
             activation.writeRefusal(call.replyEffect(status));
         }
-        return false;
     }
 
     void repeat(RequestMessage request, @Nullable Request known) {

@@ -83,11 +83,10 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     }
 
     private ElementEncoder elements() {
-        var known = elements == null
-                ? new ElementEncoder(encoder, recorder.watch(), type.mayHaveImmutableElements(field))
-                : elements;
-        elements = known;
-        return known;
+        if (elements == null) {
+            elements = new ElementEncoder(encoder, recorder.watch(), type.mayHaveImmutableElements(field));
+        }
+        return elements;
     }
 
     private FieldContents contents(A actor) {

@@ -46,12 +46,9 @@ record RevertLoss(
                 var after = state.copy();
                 type.revert(from, after);
                 for (var field : before.differences(after)) {
-                    losses.add(new RevertLoss(
-                            from,
-                            field,
-                            whole(asStored.get(field)),
-                            before.fields().get(field),
-                            after.fields().get(field)));
+                    var original = before.fields().get(field);
+                    var reverted = after.fields().get(field);
+                    losses.add(new RevertLoss(from, field, whole(asStored.get(field)), original, reverted));
                 }
             }
         }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class StateMigration implements StoredFields {
     private final StateType<?> type;
     private final StateEncoder encoder;
-    private final Map<String, StoredField> fields;
+    private final Map<String, StoredField> fields = new HashMap<>();
     /** All fields in a state's entries have the same version. */
     private int storedVersion = 1;
 
@@ -43,13 +43,8 @@ final class StateMigration implements StoredFields {
     private Supplier<String> changedComponents = () -> "";
 
     StateMigration(StateType<?> type, StateEncoder encoder) {
-        this(type, encoder, new HashMap<>());
-    }
-
-    private StateMigration(StateType<?> type, StateEncoder encoder, Map<String, StoredField> fields) {
         this.type = type;
         this.encoder = encoder;
-        this.fields = fields;
     }
 
     void load(String name, byte[] value, EntrySignatures signatures) {
@@ -115,7 +110,8 @@ final class StateMigration implements StoredFields {
     }
 
     StateMigration copy() {
-        var copy = new StateMigration(type, encoder, new HashMap<>(fields));
+        var copy = new StateMigration(type, encoder);
+        copy.fields.putAll(fields);
         copy.storedVersion = storedVersion;
         return copy;
     }

@@ -56,16 +56,11 @@ final class StateSnapshots<A> {
             }
         }
         stored.remove(EntryWriter.BEHAVIORS);
-        return StoredSnapshot.encode(
-                type.name(),
-                state.reversion == null ? type.version() : state.reversion.version(),
-                stored,
-                state.unknown
-                        .fields()
-                        .getOrDefault(
-                                EntryWriter.BEHAVIORS, new StoredField(state.behaviors, type.behaviorSignature())),
-                state.parts == null ? null : state.parts.snapshot(state.encoder),
-                state.encoder);
+        int version = state.reversion == null ? type.version() : state.reversion.version();
+        var known = new StoredField(state.behaviors, type.behaviorSignature());
+        var behaviors = state.unknown.fields().getOrDefault(EntryWriter.BEHAVIORS, known);
+        var parts = state.parts == null ? null : state.parts.snapshot(state.encoder);
+        return StoredSnapshot.encode(type.name(), version, stored, behaviors, parts, state.encoder);
     }
 
     /** Whether the class was compiled by a version of Casty that generates signatures. */

@@ -94,12 +94,10 @@ final class TrackedState<A> implements StateSchema {
 
     /** Returns the parts, creating them if necessary. */
     StateParts parts() {
-        var known = parts;
-        if (known == null) {
-            known = new StateParts();
-            parts = known;
+        if (parts == null) {
+            parts = new StateParts();
         }
-        return known;
+        return parts;
     }
 
     /** Whether the entries are a tombstone. */

@@ -99,9 +99,7 @@ public final class Placeholders {
             when number > 0 && depth < MAX_DEPTH ->
                 RawValue.of(out -> {
                     out.packArrayHeader(1);
-                    out.buffer()
-                            .writeBytes(placeholder(elements.element(), number, depth + 1)
-                                    .toBytes());
+                    placeholder(elements.element(), number, depth + 1).writeTo(out);
                 });
             case TypeShape.Elements elements -> RawValue.of(out -> out.packArrayHeader(0));
             case TypeShape.Entries entries -> RawValue.of(out -> out.packMapHeader(0));

@@ -114,7 +114,7 @@ record RawValue(ValueType type, byte[] bytes, int start, int length) {
         return ByteBuffer.wrap(bytes, start, length);
     }
 
-    private void writeTo(Packer out) {
+    void writeTo(Packer out) {
         out.buffer().writeBytes(bytes, start, length);
     }
 

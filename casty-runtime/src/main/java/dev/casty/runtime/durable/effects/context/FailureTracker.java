@@ -140,11 +140,8 @@ public final class FailureTracker {
     private synchronized AttemptHistory update(Subject subject, String cause, UnaryOperator<AttemptHistory> change) {
         var known = find(subject.key());
         var attempts = change.apply(known == null ? AttemptHistory.none(now()) : known.attempts());
-        put(new Failing(
-                subject,
-                attempts,
-                Descriptions.abbreviate(cause, MAX_CAUSE_LENGTH),
-                known == null ? 0 : known.reports()));
+        int reports = known == null ? 0 : known.reports();
+        put(new Failing(subject, attempts, Descriptions.abbreviate(cause, MAX_CAUSE_LENGTH), reports));
         return attempts;
     }
 
@@ -225,9 +222,8 @@ public final class FailureTracker {
         var failures = new HashMap<String, EffectListing.Failure>();
         for (var each : all()) {
             var since = now.minusNanos(now() - each.attempts().sinceNanos());
-            failures.put(
-                    each.subject().key(),
-                    new EffectListing.Failure(since, each.attempts().total(), each.lastCause()));
+            var failure = new EffectListing.Failure(since, each.attempts().total(), each.lastCause());
+            failures.put(each.subject().key(), failure);
         }
         return failures;
     }

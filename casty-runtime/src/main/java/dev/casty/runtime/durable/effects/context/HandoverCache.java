@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.runtime.time.Clock;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ public final class HandoverCache<V> {
     private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Clock clock;
-    private final Map<String, Timestamped<V>> values = new LinkedHashMap<>();
+    private final SequencedMap<String, Timestamped<V>> values = new LinkedHashMap<>();
     private volatile boolean isEmpty = true;
 
     private record Timestamped<V>(V value, long sinceNanos) {}
@@ -25,8 +25,7 @@ public final class HandoverCache<V> {
 
     public synchronized void put(String key, V value) {
         removeExpired();
-        values.remove(key);
-        values.put(key, new Timestamped<>(value, clock.nanoTime()));
+        values.putLast(key, new Timestamped<>(value, clock.nanoTime()));
         isEmpty = false;
     }
 
@@ -49,9 +48,8 @@ public final class HandoverCache<V> {
 
     private void removeExpired() {
         long now = clock.nanoTime();
-        for (var oldest = values.values().iterator();
-                oldest.hasNext() && now - oldest.next().sinceNanos() > RETENTION_NANOS; ) {
-            oldest.remove();
+        while (!values.isEmpty() && now - values.firstEntry().getValue().sinceNanos() > RETENTION_NANOS) {
+            values.pollFirstEntry();
         }
     }
 }

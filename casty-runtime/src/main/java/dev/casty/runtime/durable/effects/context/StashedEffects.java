@@ -40,8 +40,8 @@ public final class StashedEffects {
     public Item store(String id, boolean isReply, Object message, DeliveryTerms terms) {
         Item item;
         try {
-            item = new Item(
-                    id, isReply, activation.encode(message, activation.type()).withTerms(terms));
+            var encoded = activation.encode(message, activation.type());
+            item = new Item(id, isReply, encoded.withTerms(terms));
         } catch (CodecException e) {
             throw new IllegalArgumentException(
                     activation.path + " can't stash " + Descriptions.name(message) + ", because a stashed delivery or"
@@ -85,12 +85,9 @@ public final class StashedEffects {
     /** Adds the stored messages to the inbox. */
     public void restore() {
         if (activation.parts.hasStash()) {
-            activation
-                    .parts
-                    .stash()
-                    .items()
-                    .forEach(each -> activation.inbox.add(
-                            new Stashed(each, each.message().type())));
+            for (var item : activation.parts.stash().items()) {
+                activation.inbox.add(new Stashed(item, item.message().type()));
+            }
         }
     }
 
@@ -136,9 +133,8 @@ public final class StashedEffects {
 
         @Override
         protected List<Long> channels() {
-            return channelsOf(
-                    Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16),
-                    item.message().terms());
+            long sequence = Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16);
+            return channelsOf(sequence, item.message().terms());
         }
 
         @Override

@@ -49,15 +49,12 @@ final class StuckEffectLog {
         var groups = current;
         current = new LinkedHashMap<>();
         groups.values().removeIf(each -> each.oldest().age().toNanos() < FailureRegistry.reportAge(0));
-        logged.entrySet().removeIf(each -> {
-            boolean hasEnded = !groups.containsKey(each.getKey());
-            if (hasEnded) {
-                logEnd(
-                        each.getKey(),
-                        Duration.ofNanos(nowNanos - each.getValue().sinceNanos()));
+        logged.forEach((key, was) -> {
+            if (!groups.containsKey(key)) {
+                logEnd(key, Duration.ofNanos(nowNanos - was.sinceNanos()));
             }
-            return hasEnded;
         });
+        logged.keySet().retainAll(groups.keySet());
         groups.forEach((key, group) -> warnIfDue(key, group, nowNanos));
     }
 

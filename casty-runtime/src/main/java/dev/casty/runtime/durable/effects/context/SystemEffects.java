@@ -150,10 +150,8 @@ public final class SystemEffects {
 
     /** Whether a class is due for another warning that it forgets requests early. */
     public boolean mayWarnOfRetention(Class<?> actorClass) {
-        return retentionWarnings
-                        .computeIfAbsent(actorClass, any -> new RateLimit(1, Duration.ofMinutes(10)))
-                        .take(clock().nanoTime())
-                >= 0;
+        var limit = retentionWarnings.computeIfAbsent(actorClass, any -> new RateLimit(1, Duration.ofMinutes(10)));
+        return limit.take(clock().nanoTime()) >= 0;
     }
 
     /** Sets the task that runs when a handler adds an event to the event log, before its commit. It must be cheap. */

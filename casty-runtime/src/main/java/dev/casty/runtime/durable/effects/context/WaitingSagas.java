@@ -22,7 +22,11 @@ public final class WaitingSagas {
     private final Clock clock;
     private final SequencedMap<String, Report> reports = new LinkedHashMap<>();
 
-    private record Report(String path, String step, String reason, Instant since, long nanos) {}
+    private record Report(String path, String step, String reason, Instant since, long nanos) {
+        StuckEffect describe(Instant now) {
+            return new StuckEffect(path, path, "the step " + step, 0, Duration.between(since, now), reason);
+        }
+    }
 
     WaitingSagas(Clock clock) {
         this.clock = clock;
@@ -48,13 +52,7 @@ public final class WaitingSagas {
         reports.values().removeIf(each -> clock.nanoTime() - each.nanos() > EXPIRY_NANOS);
         return reports.values().stream()
                 .sorted(Comparator.comparing(Report::since))
-                .map(each -> new StuckEffect(
-                        each.path(),
-                        each.path(),
-                        "the step " + each.step(),
-                        0,
-                        Duration.between(each.since(), clock.instant()),
-                        each.reason()))
+                .map(each -> each.describe(clock.instant()))
                 .toList();
     }
 }
