@@ -206,6 +206,19 @@ public final class Codecs {
         return new FunctionalCodec<>(writing, reading);
     }
 
+    private static <E, C extends Collection<E>> Codec<C> ofElements(Codec<E> element, IntFunction<C> make) {
+        return of((out, value) -> Sequences.write(out, value, element), in -> Sequences.read(in, element, make));
+    }
+
+    /** Like {@link #ofElements}, for a declared type whose value may be a sorted set. */
+    private static <E, C extends Collection<E>> Codec<C> ofAnyElements(Codec<E> element, IntFunction<C> make) {
+        return of((out, value) -> Sequences.writeAny(out, value, element), in -> Sequences.readAny(in, element, make));
+    }
+
+    private static <K, V, M extends Map<K, V>> Codec<M> ofEntries(Codec<K> key, Codec<V> value, IntFunction<M> make) {
+        return of((out, map) -> Entries.write(out, map, key, value), in -> Entries.read(in, key, value, make));
+    }
+
     private static void writeUuid(Packer out, UUID value) {
         out.packBinaryHeader(UUID_BYTES);
         out.buffer().writeLong(value.getMostSignificantBits());
@@ -307,9 +320,7 @@ public final class Codecs {
 
     /** Returns a codec that reads the elements into an {@code ArrayList}. */
     public static <E> Codec<Collection<E>> collection(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.writeAny(out, value, element),
-                in -> Sequences.readAny(in, element, ArrayList::new));
+        return ofAnyElements(element, ArrayList::new);
     }
 
     /** Returns a codec that reads the elements into an {@code ArrayList}. */
@@ -321,37 +332,27 @@ public final class Codecs {
 
     /** Returns a codec that reads the elements into an {@code ArrayList}. */
     public static <E> Codec<List<E>> list(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, ArrayList::new));
+        return ofElements(element, ArrayList::new);
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
     public static <E> Codec<ArrayList<E>> arrayList(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, ArrayList::new));
+        return ofElements(element, ArrayList::new);
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
     public static <E> Codec<LinkedList<E>> linkedList(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, capacity -> new LinkedList<>()));
+        return ofElements(element, capacity -> new LinkedList<>());
     }
 
     /** Returns a codec that reads the elements into a {@code LinkedHashSet}, in the original iteration order. */
     public static <E> Codec<Set<E>> set(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.writeAny(out, value, element),
-                in -> Sequences.readAny(in, element, LinkedHashSet::newLinkedHashSet));
+        return ofAnyElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
     /** Returns a codec that reads the elements into a {@code LinkedHashSet}. */
     public static <E> Codec<SequencedSet<E>> sequencedSet(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.writeAny(out, value, element),
-                in -> Sequences.readAny(in, element, LinkedHashSet::newLinkedHashSet));
+        return ofAnyElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
     /** Returns a codec that reads the elements into a {@code TreeSet}. */
@@ -370,16 +371,12 @@ public final class Codecs {
 
     /** Returns a codec that reads the elements into a {@code LinkedHashSet}, in case the original was one. */
     public static <E> Codec<HashSet<E>> hashSet(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, LinkedHashSet::newLinkedHashSet));
+        return ofElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
     public static <E> Codec<LinkedHashSet<E>> linkedHashSet(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, LinkedHashSet::newLinkedHashSet));
+        return ofElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
@@ -407,9 +404,7 @@ public final class Codecs {
 
     /** Returns a codec that encodes the collection as an array of its elements. */
     public static <E> Codec<ArrayDeque<E>> arrayDeque(Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, ArrayDeque::new));
+        return ofElements(element, ArrayDeque::new);
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
@@ -421,9 +416,7 @@ public final class Codecs {
 
     /** Returns a codec that encodes an {@code EnumSet} as an array of its constants. */
     public static <E extends Enum<E>> Codec<EnumSet<E>> enumSet(Class<E> type, Codec<E> element) {
-        return of(
-                (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, capacity -> EnumSet.noneOf(type)));
+        return ofElements(element, capacity -> EnumSet.noneOf(type));
     }
 
     /** Returns a codec that reads the entries into a {@code LinkedHashMap}, in the original iteration order. */
@@ -452,16 +445,12 @@ public final class Codecs {
 
     /** Returns a codec that reads the entries into a {@code LinkedHashMap}, in case the original was one. */
     public static <K, V> Codec<HashMap<K, V>> hashMap(Codec<K> key, Codec<V> value) {
-        return of(
-                (out, map) -> Entries.write(out, map, key, value),
-                in -> Entries.read(in, key, value, LinkedHashMap::newLinkedHashMap));
+        return ofEntries(key, value, LinkedHashMap::newLinkedHashMap);
     }
 
     /** Returns a codec that encodes the entries as a MessagePack map. */
     public static <K, V> Codec<LinkedHashMap<K, V>> linkedHashMap(Codec<K> key, Codec<V> value) {
-        return of(
-                (out, map) -> Entries.write(out, map, key, value),
-                in -> Entries.read(in, key, value, LinkedHashMap::newLinkedHashMap));
+        return ofEntries(key, value, LinkedHashMap::newLinkedHashMap);
     }
 
     /** Returns a codec that encodes the entries as a MessagePack map. */
@@ -471,8 +460,6 @@ public final class Codecs {
 
     /** Returns a codec that encodes the entries as a MessagePack map. */
     public static <K extends Enum<K>, V> Codec<EnumMap<K, V>> enumMap(Class<K> type, Codec<K> key, Codec<V> value) {
-        return of(
-                (out, map) -> Entries.write(out, map, key, value),
-                in -> Entries.read(in, key, value, capacity -> new EnumMap<>(type)));
+        return ofEntries(key, value, capacity -> new EnumMap<>(type));
     }
 }

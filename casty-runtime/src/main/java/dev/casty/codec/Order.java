@@ -84,19 +84,15 @@ final class Order {
 
     /** Writes the first key of a large collection, with the mark. */
     static <K> void writeFirstKey(Packer out, K key, Codec<K> keys) {
+        var buffer = out.buffer();
         if (keys == Codecs.BIG_DECIMAL) {
-            int start = out.buffer().writerIndex();
+            int start = buffer.writerIndex();
             out.packNullable(key, keys);
-            var body =
-                    ByteBufUtil.getBytes(out.buffer(), start + 1, out.buffer().writerIndex() - start - 1);
-            out.buffer()
-                    .writerIndex(start)
-                    .writeByte(Format.ARRAY16)
-                    .writeShort(2)
-                    .writeBytes(body);
+            var body = ByteBufUtil.getBytes(buffer, start + 1, buffer.writerIndex() - start - 1);
+            buffer.writerIndex(start).writeByte(Format.ARRAY16).writeShort(2).writeBytes(body);
         } else if (keys == Codecs.STRING && key instanceof String text && Utf8.length(text) <= MAX_SHORT) {
             int length = (int) Utf8.length(text);
-            var buffer = out.buffer().writeByte(Format.STR32).writeInt(length).ensureWritable(length);
+            buffer.writeByte(Format.STR32).writeInt(length).ensureWritable(length);
             Utf8.set(buffer, buffer.writerIndex(), text);
             buffer.writerIndex(buffer.writerIndex() + length);
         } else {

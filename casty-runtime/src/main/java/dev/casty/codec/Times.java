@@ -24,7 +24,7 @@ final class Times {
     private Times() {}
 
     static void write(Packer out, Duration value) {
-        writeSeconds(out, value.getSeconds(), value.getNano());
+        writePair(out, value.getSeconds(), value.getNano());
     }
 
     static Duration readDuration(Unpacker in) {
@@ -35,7 +35,7 @@ final class Times {
     }
 
     static void write(Packer out, Instant value) {
-        writeSeconds(out, value.getEpochSecond(), value.getNano());
+        writePair(out, value.getEpochSecond(), value.getNano());
     }
 
     static Instant readInstant(Unpacker in) {
@@ -45,10 +45,10 @@ final class Times {
         return value;
     }
 
-    private static void writeSeconds(Packer out, long seconds, int nanos) {
+    private static void writePair(Packer out, long first, int second) {
         out.enterArray(2);
-        out.packLong(seconds);
-        out.packInt(nanos);
+        out.packLong(first);
+        out.packInt(second);
         out.leave();
     }
 
@@ -162,10 +162,7 @@ final class Times {
     }
 
     static void write(Packer out, MonthDay value) {
-        out.enterArray(2);
-        out.packInt(value.getMonthValue());
-        out.packInt(value.getDayOfMonth());
-        out.leave();
+        writePair(out, value.getMonthValue(), value.getDayOfMonth());
     }
 
     static MonthDay readMonthDay(Unpacker in) {
@@ -176,10 +173,7 @@ final class Times {
     }
 
     static void write(Packer out, YearMonth value) {
-        out.enterArray(2);
-        out.packInt(value.getYear());
-        out.packInt(value.getMonthValue());
-        out.leave();
+        writePair(out, value.getYear(), value.getMonthValue());
     }
 
     static YearMonth readYearMonth(Unpacker in) {
