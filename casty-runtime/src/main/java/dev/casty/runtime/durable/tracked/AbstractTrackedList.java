@@ -47,7 +47,7 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
 
     @Override
     final void recordUnknownChange() {
-        root().overflow();
+        root().edits().overflow();
     }
 
     // ---- reading
@@ -186,11 +186,11 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
     /** Runs a bulk operation and records the elements that it replaced, even if it throws partway through. */
     private void inPlace(Runnable work) {
         var before = delegate.toArray();
-        int editsBefore = root().editCount();
+        int editsBefore = root().edits().count();
         try {
             work.run();
         } finally {
-            if (root().editCount() != editsBefore || delegate.size() != before.length) {
+            if (root().edits().count() != editsBefore || delegate.size() != before.length) {
                 recordUnknownChange(); // the callback has modified the list
             } else {
                 recordDifferences(before);

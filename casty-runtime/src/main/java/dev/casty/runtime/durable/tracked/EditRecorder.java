@@ -129,11 +129,10 @@ public final class EditRecorder implements Recorder {
             @Nullable C other, Codec<E> element) {
         if (other instanceof Deque) {
             var deque = (Deque<E>) other;
-            return (C) deque(
-                    deque.getClass() == LinkedList.class
-                            ? wrapOnce(deque, each -> new TrackedDeque<>(each, element, this))
-                            : deque,
-                    element);
+            if (deque.getClass() == LinkedList.class) {
+                deque = wrapOnce(deque, each -> new TrackedDeque<>(each, element, this));
+            }
+            return (C) deque(deque, element);
         }
 
         return other instanceof List ? (C) list((List<E>) other, element) : other;

@@ -60,14 +60,6 @@ class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E
         }
     }
 
-    final int editCount() {
-        return edits.count();
-    }
-
-    final void overflow() {
-        edits.overflow();
-    }
-
     @Override
     public void clear() {
         recordClear(delegate.size(), delegate::clear);

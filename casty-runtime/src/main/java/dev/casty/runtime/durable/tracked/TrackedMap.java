@@ -163,7 +163,7 @@ final class TrackedMap<K, V>
 
     @Override
     public Collection<V> values() {
-        return new TrackedMapValues<>(this, delegate);
+        return new TrackedMapValues<>(this);
     }
 
     @Override

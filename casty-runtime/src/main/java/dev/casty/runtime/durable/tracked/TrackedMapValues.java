@@ -8,18 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** The values view of a tracked map. It removes values through the entry set, because edits are recorded by key. */
 final class TrackedMapValues<K, V> extends ElementTrackedCollection<V, Collection<V>> {
     private final TrackedMap<K, V> map;
-    private final Map<K, V> entries;
 
-    TrackedMapValues(TrackedMap<K, V> map, Map<K, V> delegate) {
-        super(delegate.values());
+    TrackedMapValues(TrackedMap<K, V> map) {
+        super(map.delegate().values());
         this.map = map;
-        this.entries = delegate;
     }
 
     @Override
     public Iterator<V> iterator() {
         return new KeyTrackingIterator<>(
-                entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::recordRemove);
+                map.delegate().entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::recordRemove);
     }
 
     @Override

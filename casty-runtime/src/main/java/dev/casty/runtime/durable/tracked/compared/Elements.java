@@ -50,11 +50,9 @@ public final class Elements {
             keys.add(entry.getKey());
             values.add(entry.getValue());
         }
-        return new Elements(
-                field.kind,
-                ordering,
-                new Column(keys.toArray(), field.codecs.getFirst(), encoder),
-                new Column(values.toArray(), field.codecs.getLast(), encoder));
+        var keyColumn = new Column(keys.toArray(), field.codecs.getFirst(), encoder);
+        var valueColumn = new Column(values.toArray(), field.codecs.getLast(), encoder);
+        return new Elements(field.kind, ordering, keyColumn, valueColumn);
     }
 
     public int size() {

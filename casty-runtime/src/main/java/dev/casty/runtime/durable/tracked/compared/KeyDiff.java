@@ -105,15 +105,12 @@ final class KeyDiff implements MapEdit.EntryCodec<Bytes, Bytes> {
         boolean isLegacy = hasDistinctKeys && removed.stream().allMatch(before.keys::isEqualToItsCopy);
         var values = after.values;
         if (values == null) {
-            return Difference.of(
-                    log(SetEdit.Remove::new, index -> new SetEdit.Add<>(key(after, index))), Bytes.codec(), isLegacy);
+            IntFunction<Edit<Codec<Bytes>>> add = index -> new SetEdit.Add<>(key(after, index));
+            return Difference.of(log(SetEdit.Remove::new, add), Bytes.codec(), isLegacy);
         }
-        return Difference.of(
-                log(
-                        MapEdit.Remove::new,
-                        index -> new MapEdit.Put<>(key(after, index), new Bytes(values.encoded(index)))),
-                this,
-                isLegacy);
+        IntFunction<Edit<MapEdit.EntryCodec<Bytes, Bytes>>> put =
+                index -> new MapEdit.Put<>(key(after, index), new Bytes(values.encoded(index)));
+        return Difference.of(log(MapEdit.Remove::new, put), this, isLegacy);
     }
 
     private <C> EditLog<C> log(Function<Bytes, Edit<C>> removal, IntFunction<Edit<C>> addition) {

@@ -46,12 +46,10 @@ public final class EditLog<C> {
             overflow();
             return;
         }
-        var current = log;
-        if (current == null) {
-            current = new ArrayList<>(INITIAL_CAPACITY);
-            log = current;
+        if (log == null) {
+            log = new ArrayList<>(INITIAL_CAPACITY);
         }
-        current.add(edit);
+        log.add(edit);
     }
 
     /** Replaces all edits with one that clears the collection. */

@@ -37,9 +37,8 @@ public final class EditReader {
     }
 
     /** Reads a key, a value or an element. */
-    @SuppressWarnings("NullAway")
-    public // the value may be null
-    <T> T value(Codec<T> codec) {
+    @SuppressWarnings("NullAway") // the value may be null
+    public <T> T value(Codec<T> codec) {
         consume();
         return in.unpackNullable(codec);
     }
