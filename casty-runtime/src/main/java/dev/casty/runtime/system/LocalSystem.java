@@ -120,13 +120,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }
 
-    /** Starts a system on the given platform. */
-    public static LocalSystem start(SystemConfig config, Platform platform) {
-        return new LocalSystem(config, platform, open(config), null).startWakeUps();
-    }
-
-    /** Starts a system on the given platform that runs scoped specs as local actors. */
-    public static LocalSystem start(SystemConfig config, Platform platform, ScopedSpecAdapter scopedSpecs) {
+    /** Starts a system on the given platform. With an adapter, it runs scoped specs as local actors. */
+    public static LocalSystem start(SystemConfig config, Platform platform, @Nullable ScopedSpecAdapter scopedSpecs) {
         var system = new LocalSystem(config, platform, open(config), null);
         system.scopedSpecs = scopedSpecs;
         return system.startWakeUps();

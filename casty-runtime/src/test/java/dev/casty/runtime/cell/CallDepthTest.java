@@ -2,13 +2,9 @@ package dev.casty.runtime.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.actor.host.Platform;
-import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.manual.ManualDispatcher;
-import dev.casty.runtime.manual.ManualTime;
 import dev.casty.runtime.system.LocalSystem;
 import java.lang.StackWalker.StackFrame;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,11 +19,8 @@ class CallDepthTest {
     /** The number of calls that a dispatcher needs to find the current thread's worker. */
     private static final int WORKER_LOOKUP_DEPTH = 3;
 
-    private final ManualTime time = new ManualTime();
     private final ManualDispatcher dispatcher = new ManualDispatcher();
-    private final LocalSystem system = LocalSystem.start(
-            new SystemConfig("depth", Duration.ofSeconds(1), null),
-            new Platform(time, time, dispatcher, Runnable::run, () -> 1));
+    private final LocalSystem system = ManualSystems.start("depth", dispatcher, () -> 1);
 
     @Test
     void theCallsBetweenTwoTurnsCanAllBeInlined() {

@@ -22,10 +22,6 @@ import java.util.random.RandomGenerator;
  */
 public record Platform(
         Clock clock, Scheduler scheduler, Dispatcher dispatcher, Executor callbacks, RandomGenerator random) {
-    /** Returns the production platform, with one worker per processor. */
-    public static Platform production(String system) {
-        return production(system, SystemConfig.defaultWorkers());
-    }
 
     /** Returns the production platform, with this many workers. */
     public static Platform production(String system, int workers) {

@@ -37,30 +37,6 @@ public record SystemConfig(
     /** The monitor visits every worker once per millisecond. */
     private static final int MAX_WORKERS = 1024;
 
-    /** Creates settings that start background work immediately, and have the default shutdown timeout. */
-    public SystemConfig(
-            String name,
-            Duration askTimeout,
-            @Nullable Journal journal,
-            List<SystemListener> listeners,
-            Provisions provisions) {
-        this(
-                name,
-                askTimeout,
-                journal,
-                listeners,
-                provisions,
-                false,
-                DEFAULT_SHUTDOWN_TIMEOUT,
-                List.of(),
-                OptionalLong.empty());
-    }
-
-    /** Creates settings without listeners or dependencies. */
-    public SystemConfig(String name, Duration askTimeout, @Nullable Journal journal) {
-        this(name, askTimeout, journal, List.of(), Provisions.none());
-    }
-
     /** Returns the default number of workers, which is one per available processor. */
     public static int defaultWorkers() {
         return Math.min(Runtime.getRuntime().availableProcessors(), MAX_WORKERS);
