@@ -4,7 +4,6 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.file.index.DueTimeHeap;
-import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.MemoryLog;
 import dev.casty.runtime.storage.readmodel.ReadModels;
@@ -77,12 +76,7 @@ public final class MemoryJournal implements Journal {
             }
         }
         for (var each : commit.entries()) {
-            var content = each.content().sealed();
-            append(
-                    each.key(),
-                    each.sequence(),
-                    new Entry(each.kind(), content.payload()),
-                    content.attachments().events());
+            store(each);
         }
         return null;
     }
@@ -94,13 +88,16 @@ public final class MemoryJournal implements Journal {
                 : sequence == known.sequence + 1 || sequence == 1 && known.entries.isEmpty();
     }
 
-    private void append(String key, long sequence, Entry entry, List<LogRecord> events) {
-        if (sequence == 1) {
+    private void store(CommitEntry committed) {
+        var key = committed.key();
+        var content = committed.content().sealed();
+        var entry = new Entry(committed.kind(), content.payload());
+        if (committed.sequence() == 1) {
             kept.remove(key);
         }
         var known = kept.computeIfAbsent(key, Kept::new);
-        known.sequence = sequence;
-        log.append(events);
+        known.sequence = committed.sequence();
+        log.append(content.attachments().events());
         dueTimes.set(known, WakeTime.of(entry.payload()));
         if (entry.kind() != Entry.Kind.CHANGE) {
             known.entries.clear();

@@ -78,12 +78,15 @@ final class Alike {
     static <C> @Nullable C filled(C kept, Object read, boolean inPlace) {
         try {
             if (kept instanceof Map<?, ?> map) {
-                var own = (Map<Object, Object>) (inPlace ? map : emptyLike(map));
+                var own = (Map<Object, Object>) (inPlace ? map : anotherLike(map));
                 own.clear();
                 own.putAll((Map<?, ?>) read);
                 return own.size() == ((Map<?, ?>) read).size() ? (C) own : null;
             }
-            var own = (Collection<Object>) (inPlace ? kept : emptyLike((Collection<?>) kept));
+            var own = (Collection<Object>) (inPlace ? kept : anotherLike(kept));
+            if (!inPlace) {
+                own.clear();
+            }
             replace(own, (Collection<?>) read);
             return own.size() == ((Collection<?>) read).size() ? (C) own : null;
         } catch (RuntimeException e) { // unmodifiable, or rejects some elements
@@ -106,50 +109,33 @@ final class Alike {
         }
     }
 
-    /** Returns an empty copy. If the class is not a known JDK collection, clears and returns the collection itself. */
-    @SuppressWarnings("unchecked") // a clone has the same class as the original
-    private static <C extends Collection<?>> C emptyLike(C collection) {
-        var alike = (C)
-                switch (collection) {
-                    case ArrayList<?> list -> list.clone();
-                    case LinkedList<?> list -> list.clone();
-                    case ArrayDeque<?> deque -> deque.clone();
-                    case HashSet<?> set -> set.clone();
-                    case TreeSet<?> set -> set.clone();
-                    case PriorityQueue<?> queue
-                    when queue.getClass() == PriorityQueue.class -> new PriorityQueue<>(queue);
-                    case EnumSet<?> set -> set.clone();
-                    case Vector<?> list -> list.clone();
-                    case CopyOnWriteArrayList<?> list -> list.clone();
-                    case ConcurrentSkipListSet<?> set -> set.clone();
-                    default -> newOr(collection);
-                };
-        alike.clear();
-        return alike;
-    }
-
-    /** Like {@link #emptyLike(Collection)}, for a map. */
-    @SuppressWarnings("unchecked")
-    private static <M extends Map<?, ?>> M emptyLike(M map) {
-        var alike = (M)
-                switch (map) {
-                    case HashMap<?, ?> hash -> hash.clone();
-                    case TreeMap<?, ?> tree -> tree.clone();
-                    case EnumMap<?, ?> byEnum -> byEnum.clone();
-                    case Hashtable<?, ?> table -> table.clone();
-                    case ConcurrentSkipListMap<?, ?> sorted -> sorted.clone();
-                    default -> newOr(map);
-                };
-        alike.clear();
-        return alike;
+    /** Returns another collection or map of the same kind, or the argument itself if it is not of a known JDK class. */
+    private static Object anotherLike(Object collection) {
+        return switch (collection) {
+            case ArrayList<?> list -> list.clone();
+            case LinkedList<?> list -> list.clone();
+            case ArrayDeque<?> deque -> deque.clone();
+            case HashSet<?> set -> set.clone();
+            case TreeSet<?> set -> set.clone();
+            case PriorityQueue<?> queue when queue.getClass() == PriorityQueue.class -> new PriorityQueue<>(queue);
+            case EnumSet<?> set -> set.clone();
+            case Vector<?> list -> list.clone();
+            case CopyOnWriteArrayList<?> list -> list.clone();
+            case ConcurrentSkipListSet<?> set -> set.clone();
+            case HashMap<?, ?> hash -> hash.clone();
+            case TreeMap<?, ?> tree -> tree.clone();
+            case EnumMap<?, ?> byEnum -> byEnum.clone();
+            case Hashtable<?, ?> table -> table.clone();
+            case ConcurrentSkipListMap<?, ?> sorted -> sorted.clone();
+            default ->
+                UNCLONEABLE
+                        .getOrDefault(collection.getClass(), () -> collection)
+                        .get();
+        };
     }
 
     private static List<Object> synchronizedList() {
         return Collections.synchronizedList(new ArrayList<>());
-    }
-
-    private static Object newOr(Object collection) {
-        return UNCLONEABLE.getOrDefault(collection.getClass(), () -> collection).get();
     }
 
     /**

@@ -54,10 +54,9 @@ public abstract class ViewQuery<R extends ActorRef, T> {
 
     /** Adds the condition that a column has a value, which may be null. */
     protected final ViewSelection withValue(int column, @Nullable Object value) {
-        return withFilter(
-                column,
-                value == null ? ViewSelection.Operator.IS_NULL : ViewSelection.Operator.IN,
-                value == null ? List.of() : List.of(value));
+        return value == null
+                ? withFilter(column, ViewSelection.Operator.IS_NULL, List.of())
+                : withFilter(column, ViewSelection.Operator.IN, List.of(value));
     }
 
     /** Adds a condition with values that must not be null. */
@@ -67,10 +66,8 @@ public abstract class ViewQuery<R extends ActorRef, T> {
                     "a filter must have at most " + MAX_ALTERNATIVES + " values, but had " + values.size());
         }
         var filters = new ArrayList<>(selection.filters());
-        filters.add(new ViewSelection.Filter(
-                column,
-                operator,
-                values.stream().map(each -> stored(column, each)).toList()));
+        var operands = values.stream().map(each -> stored(column, each)).toList();
+        filters.add(new ViewSelection.Filter(column, operator, operands));
         return new ViewSelection(filters, selection.sortColumn(), selection.isDescending());
     }
 
@@ -133,12 +130,8 @@ public abstract class ViewQuery<R extends ActorRef, T> {
 
     private Page<Listed<R, T>> newRows(String token, Predicate<String> isNew) {
         var page = entries(Page.MAX_SIZE, token);
-        return new Page<>(
-                page.items().stream()
-                        .filter(each -> isNew.test(each.getKey()))
-                        .map(this::listed)
-                        .toList(),
-                page.next());
+        var unseen = page.items().stream().filter(each -> isNew.test(each.getKey()));
+        return new Page<>(unseen.map(this::listed).toList(), page.next());
     }
 
     /** Returns a page of rows with the names of their actors. */

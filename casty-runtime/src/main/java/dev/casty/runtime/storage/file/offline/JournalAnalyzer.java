@@ -14,17 +14,19 @@ import dev.casty.runtime.storage.file.offline.JournalReport.RecordLocation;
 import dev.casty.runtime.storage.file.offline.JournalReport.Rule;
 import dev.casty.runtime.storage.file.offline.JournalReport.SegmentReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.SyncedPosition;
+import dev.casty.runtime.storage.file.segment.RecordPosition;
 import dev.casty.runtime.storage.file.segment.Segment;
 import dev.casty.runtime.storage.file.segment.SyncMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,13 +37,13 @@ final class JournalAnalyzer {
     private final SyncMark.Position mark;
     private final @Nullable String recoveryError;
     private final KeyIndex index = new KeyIndex();
-    private final List<Analyzed> analyzed = new ArrayList<>();
+    private final List<SegmentReport> analyzed = new ArrayList<>();
 
     /** Reused for each segment, because all of them together may not fit in memory. */
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-    /** A segment's report, and the highest segment number that it declares obsolete. */
-    private record Analyzed(SegmentReport report, long dropped) {}
+    /** The highest segment number that any segment declares obsolete. */
+    private long dropped;
 
     JournalAnalyzer(SyncMark.Position mark, @Nullable String recoveryError) {
         this.mark = mark;
@@ -61,7 +63,7 @@ final class JournalAnalyzer {
     private void analyze(long number, StorageFile file, boolean last) throws IOException {
         long size = file.size();
         if (size < Segment.HEADER_BYTES || size > FileJournal.MAX_SEGMENT_BYTES) {
-            analyzed.add(new Analyzed(invalidSize(number, size), 0));
+            analyzed.add(invalidSize(number, size));
             return;
         }
         if (buffer.capacity() < size) {
@@ -71,24 +73,18 @@ final class JournalAnalyzer {
         int syncedOffset = mark.segment() == number ? mark.offset() : 0;
         var analyzer =
                 new SegmentAnalyzer(number, buffer.rewind(), last, syncedOffset).run(recoveryError != null, index);
-        analyzed.add(new Analyzed(analyzer.report(Segment.name(number), size), analyzer.dropped()));
+        analyzed.add(analyzer.report(Segment.name(number), size));
+        dropped = Math.max(dropped, analyzer.dropped());
     }
 
     private JournalReport report(List<Long> numbers) {
         index.dropUnfinished();
-        long dropped = analyzed.stream().mapToLong(Analyzed::dropped).max().orElse(0);
         var segments = analyzed.stream()
-                .map(Analyzed::report)
                 .map(each -> each.number() <= dropped ? each.asSuperseded() : each)
                 .toList();
         var keys = keys();
-        return new JournalReport(
-                segments,
-                keys,
-                live(keys.values()),
-                new SyncedPosition(mark.segment(), mark.offset()),
-                missing(numbers, segments, dropped),
-                recoveryError);
+        var synced = new SyncedPosition(mark.segment(), mark.offset());
+        return new JournalReport(segments, keys, live(keys.values()), synced, missing(numbers), recoveryError);
     }
 
     private static SegmentReport invalidSize(long number, long size) {
@@ -100,40 +96,35 @@ final class JournalAnalyzer {
         var gaps = index.gaps();
         var keys = new TreeMap<String, KeyReport>();
         for (var key : index.keysIncludingDeleted()) {
-            keys.put(key, new KeyReport(key, index.sequence(key), entries(key), gaps.getOrDefault(key, 0L)));
+            var entries =
+                    index.entries(key).stream().map(each -> entry(key, each)).toList();
+            keys.put(key, new KeyReport(key, index.sequence(key), entries, gaps.getOrDefault(key, 0L)));
         }
         return keys;
     }
 
-    private List<EntryReport> entries(String key) {
-        return index.entries(key).stream()
-                .map(pieces -> new EntryReport(
-                        key,
-                        pieces.getFirst().kind(),
-                        pieces.getFirst().sequence(),
-                        pieces.stream()
-                                .map(each -> new RecordLocation(each.segment(), each.offset(), each.length()))
-                                .toList()))
+    private static EntryReport entry(String key, List<RecordPosition> pieces) {
+        var locations = pieces.stream()
+                .map(each -> new RecordLocation(each.segment(), each.offset(), each.length()))
                 .toList();
+        var first = pieces.getFirst();
+        return new EntryReport(key, first.kind(), first.sequence(), locations);
     }
 
-    private static Map<Long, Long> live(Iterable<KeyReport> keys) {
-        var live = new HashMap<Long, Long>();
-        for (var key : keys) {
-            key.entries().stream()
-                    .flatMap(each -> each.locations().stream())
-                    .forEach(each -> live.merge(each.segment(), (long) each.length(), Long::sum));
-        }
-        return live;
+    private static Map<Long, Long> live(Collection<KeyReport> keys) {
+        return keys.stream()
+                .flatMap(key -> key.entries().stream())
+                .flatMap(entry -> entry.locations().stream())
+                .collect(Collectors.toMap(RecordLocation::segment, each -> (long) each.length(), Long::sum));
     }
 
     /** Finds gaps in the middle, at the end according to the sync mark, and at the start unless they were dropped. */
-    private List<Long> missing(List<Long> numbers, List<SegmentReport> segments, long dropped) {
+    private List<Long> missing(List<Long> numbers) {
         var missing = new ArrayList<Long>();
         if (numbers.isEmpty()) {
             return mark.segment() > 0 ? List.of(mark.segment()) : List.of();
         }
-        boolean isIntact = segments.stream().allMatch(each -> each.damage() == null);
+        boolean isIntact = analyzed.stream().allMatch(each -> each.damage() == null);
         if (isIntact && numbers.getFirst() > dropped + 1) {
             missing.add(numbers.getFirst() - 1);
         }
