@@ -219,6 +219,16 @@ public abstract class StateType<A> {
         throw new IllegalArgumentException(behavior.getClass().getName() + " is not a behavior of " + name());
     }
 
+    /** Gives a behavior the persisted values of another of its class, as far as its fields can be changed. */
+    public void copyBehavior(Behavior from, Behavior to) {}
+
+    /** Gives the collection or map of a behavior's final field the contents of another, if it can be modified. */
+    protected static void copyContents(@Nullable Object from, @Nullable Object to) {
+        if (!Objects.equals(from, to)) {
+            refilledInPlace(to, from);
+        }
+    }
+
     /** Recreates a behavior that was written by {@link #writeBehavior}. */
     public Restored<?> readBehavior(A actor, Unpacker in) {
         in.unpackSingleEntry("a behavior of " + name());

@@ -176,7 +176,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             }
             HandlerInvoker.warnIfBypassed(this, element);
             if (UnfinishedWork.owesReplies(this)) {
-                turn().commitCallbacks(instance);
+                turn().commitCallbacks();
             }
         }
         if (instance == null) {

@@ -139,14 +139,23 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     private void pushBehavior(Behavior behavior, Handlers<?> handlers, @Nullable BehaviorStack below) {
         var cell = cell();
         cell.checkAlive("become");
-        cell.behaviorStack(BehaviorStack.push(Objects.requireNonNull(behavior, "behavior"), handlers, below));
+        switchTo(BehaviorStack.push(Objects.requireNonNull(behavior, "behavior"), handlers, below));
     }
 
     @Override
     default void unbecome() {
         var cell = cell();
         cell.checkAlive("unbecome");
-        cell.behaviorStack(BehaviorStack.pop(cell.behaviorStack()));
+        switchTo(BehaviorStack.pop(cell.behaviorStack()));
+    }
+
+    private void switchTo(@Nullable BehaviorStack next) {
+        var cell = cell();
+        var before = cell.behaviorStack();
+        if (cell.hasCold() && cell.reversibleTurn() != null && next != before) {
+            cell.turn().onBehaviorChange(() -> cell.behaviorStack(before));
+        }
+        cell.behaviorStack(next);
     }
 
     @Override

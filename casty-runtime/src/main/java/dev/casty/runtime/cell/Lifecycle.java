@@ -2,7 +2,6 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
-import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
@@ -138,11 +137,7 @@ final class Lifecycle {
                             && input.endsWithInstance()
                             && input.way().isRetried());
             cell.cold().leavesTombstone = false;
-            var behaviors = cell.behaviorStack();
             recover(cell, instance);
-            if (persistence.state().hasBehaviors(BehaviorStack.list(behaviors))) {
-                cell.behaviorStack(behaviors); // a callback may refer to them
-            }
             CellEffects.start(cell);
         } catch (Throwable e) {
             Supervisor.fail(cell, e);

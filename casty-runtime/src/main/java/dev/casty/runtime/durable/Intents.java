@@ -40,6 +40,10 @@ final class Intents implements DeferredEffect {
     @Nullable
     String asked;
 
+    /** Null unless the turn has pushed or popped a behavior. */
+    @Nullable
+    Runnable stackReset;
+
     private List<Action> deferred = List.of();
     private List<Action> undo = List.of();
 
@@ -64,6 +68,16 @@ final class Intents implements DeferredEffect {
         var actions = deferred;
         deferred = List.of();
         actions.forEach(each -> each.task().run());
+    }
+
+    /** Returns to the behaviors with which the turn began, and returns whether it had left them. */
+    boolean resetStack() {
+        var reset = stackReset;
+        if (reset != null) {
+            stackReset = null;
+            reset.run();
+        }
+        return reset != null;
     }
 
     /** Forgets what the turn has asked of the journal. */

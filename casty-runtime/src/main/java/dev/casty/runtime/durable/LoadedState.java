@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.Behavior;
 import dev.casty.codec.Packer;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.fields.StateTracker;
@@ -81,11 +80,6 @@ public final class LoadedState {
     /** See {@link StateTracker#originalFields}. */
     public List<String> originalFields() {
         return tracker == null ? List.of() : tracker.originalFields();
-    }
-
-    /** Whether the state has this behavior stack, which is given bottom first. */
-    public boolean hasBehaviors(List<Behavior> stack) {
-        return tracker != null && tracker.hasBehaviors(stack);
     }
 
     /** Returns the names of an instance's fields that have a sensitive value. */

@@ -196,7 +196,7 @@ public final class Persistence {
             erase(rewrite, instance);
         } else if (current != null && instance != null && state.hasDurableState()) {
             writer.write(current, instance, effects, avoidsCreation(intents));
-            if (!exists() && (effects.hasHeld() || effects.isInTransaction())) {
+            if (!exists() && effects.hasHeld()) {
                 keepInitialValues(current, instance);
             }
         }
@@ -322,7 +322,7 @@ public final class Persistence {
     /**
      * Sets the fields and the parts back to the last commit, and returns whether a field or the behavior stack had changed.
      *
-     * @param replaceBehaviors gets the recreated behavior stack, if that has changed
+     * @param replaceBehaviors gets the recreated behavior stack, if the current one can't be restored in place
      * @throws StateException if the fields can't be restored
      */
     boolean restoreFields(Consumer<List<Restored<?>>> replaceBehaviors) {

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.Behavior;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
@@ -86,9 +87,15 @@ public final class Turn {
         return Descriptions.name(Objects.requireNonNull(actor.current(), "message"));
     }
 
-    /** Restores the state into an instance, together with its behaviors. */
+    /** Restores the state into an instance. If that has behaviors already, they stay, because callbacks may refer to them. */
     public void recover(Object instance) {
-        actor.restoreBehaviors(persistence.recover(instance));
+        var committed = persistence.recover(instance);
+        var kept = actor.behaviors();
+        if (kept.isEmpty()
+                || !Objects.requireNonNull(persistence.state().tracker(), "state")
+                        .tryToRestore(kept, committed)) {
+            actor.restoreBehaviors(committed);
+        }
         fields = Fields.CURRENT;
     }
 
@@ -115,7 +122,8 @@ public final class Turn {
                     ? new ActorFailure(cause, actor.current())
                     : new ActorFailure(cause, actor.current(), input.way().isRetried(), input.effectId());
             actor.failed(failure, fields == Fields.CURRENT);
-        } else if (!isHeld) {
+        }
+        if (!isHeld) {
             replaceIfStale();
         }
         return ending;
@@ -236,10 +244,15 @@ public final class Turn {
     }
 
     /** Commits what callbacks have changed since the last turn, so that the next turn's rollback can't take it back. */
-    public void commitCallbacks(@Nullable Object instance) {
+    public void commitCallbacks() {
+        commitEmpty(List.of());
+    }
+
+    private void commitEmpty(List<DeferredEffect> output) {
         effects().begin();
+        output.forEach(effects()::hold);
         try {
-            persistence.append(ifCurrent(instance), Intents.NONE);
+            append();
         } catch (RuntimeException e) {
             // The next turn finds the same change, and fails.
             effects().discard(e);
@@ -284,6 +297,11 @@ public final class Turn {
 
     public void onRollback(Target target, Runnable undo) {
         intents().onRollback(target, undo);
+    }
+
+    /** Registers how to return to the behavior stack with which the turn began. */
+    public void onBehaviorChange(Runnable undo) {
+        intents().stackReset = Objects.requireNonNullElse(collected().stackReset, undo);
     }
 
     /** Performs the deferred actions now, because the next one depends on them. Only a restart undoes that. */
@@ -419,8 +437,10 @@ public final class Turn {
             return; // it has no committed state to return to
         }
         boolean mayHoldDerivedState = actor.actorType().mayHoldDerivedState();
-        boolean hadChanged = persistence.restoreFields(actor::restoreBehaviors);
-        boolean isStale = mayHoldDerivedState && hadChanged;
+        boolean hadSwitched = collected().resetStack();
+        var behaviors = actor.behaviors();
+        boolean hadChanged = persistence.restoreFields(actor::restoreBehaviors) || hadSwitched;
+        boolean isStale = mayHoldDerivedState && hadChanged || !isRefusal && wereRecreated(behaviors);
         if (intents != null) {
             intents.discardWrites();
             if (hadChanged || !isRefusal || undoesEveryAction()) {
@@ -436,6 +456,11 @@ public final class Turn {
         effects().discardAndContinue(cause, isRefusal, hadChanged, isSuperseded);
         input.rolledBack();
         staleCause = isStale && staleCause == null ? cause : staleCause;
+    }
+
+    /** Whether a rollback has had to replace these behaviors, so that the changes of their callbacks would be lost. */
+    private boolean wereRecreated(List<Behavior> behaviors) {
+        return !behaviors.isEmpty() && actor.behaviors().stream().noneMatch(each -> each == behaviors.getFirst());
     }
 
     private void replaceIfStale() {
@@ -478,6 +503,13 @@ public final class Turn {
 
     public boolean isInTransaction() {
         return effects().isInTransaction();
+    }
+
+    /** Stores the random initial values of an actor without a state, which even an aborted transaction may reveal. */
+    public void beforeTransaction() {
+        if (!persistence.exists()) {
+            commitEmpty(List.of(DeferredEffect.of(() -> {})));
+        }
     }
 
     /** Begins the turn in which a transaction's messages {@linkplain #run(Input) run}. */
@@ -526,12 +558,15 @@ public final class Turn {
     public void abortPrepared(Throwable cause) {
         boolean needsRestart =
                 fields != Fields.CURRENT || actor.actorType().mayHoldDerivedState() || collected().isIrreversible;
+        collected().resetStack();
+        var behaviors = actor.behaviors();
         fail(cause);
         persistence.settle();
-        if (needsRestart) {
-            actor.replaceInstance(cause);
-        } else {
+        if (!needsRestart) {
             actor.reload(cause);
+        }
+        if (needsRestart || wereRecreated(behaviors)) {
+            actor.replaceInstance(cause);
         }
     }
 }

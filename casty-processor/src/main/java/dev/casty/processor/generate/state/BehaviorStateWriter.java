@@ -17,6 +17,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.type.JdkTypes;
 import java.util.Comparator;
 import java.util.List;
 
@@ -56,6 +57,12 @@ final class BehaviorStateWriter {
     void emit(TypeSpec.Builder state) {
         if (!persisted.isEmpty()) {
             state.addMethod(write()).addMethod(read()).addMethod(signature());
+        }
+        var mutable = persisted.stream()
+                .filter(each -> each.fields().stream().anyMatch(BehaviorStateWriter::canCopy))
+                .toList();
+        if (!mutable.isEmpty()) {
+            state.addMethod(copy(mutable));
         }
     }
 
@@ -105,7 +112,7 @@ final class BehaviorStateWriter {
                     .addStatement("out.packMapHeader($L)", fields.size());
             for (var field : fields) {
                 method.addStatement("out.packString($S)", field.stableName())
-                        .addStatement(values.write(field.type(), field(each, field.name())));
+                        .addStatement(values.write(field.type(), CodeBlock.of("each.$L", accessor(each, field))));
             }
         }
         return method.nextControlFlow("else")
@@ -114,11 +121,35 @@ final class BehaviorStateWriter {
                 .build();
     }
 
+    private static boolean canCopy(Field field) {
+        return !field.isFinal() || JdkTypes.isCollection(field.type());
+    }
+
+    // @Override
+    // public void copyBehavior(Behavior from, Behavior to) {
+    //     if (from instanceof Cart.Paying source && to instanceof Cart.Paying target) {
+    //         target.paid = source.paid;
+    //         copyContents(source.items, target.items);
+    //     }
+    private static MethodSpec copy(List<PersistedBehavior> behaviors) {
+        var method = SourceFile.overriding("copyBehavior")
+                .addParameter(RuntimeTypes.BEHAVIOR, "from")
+                .addParameter(RuntimeTypes.BEHAVIOR, "to");
+        for (var each : behaviors) {
+            var type = each.declaration().name();
+            method.beginControlFlow("if (from instanceof $1T source && to instanceof $1T target)", type);
+            each.fields().stream().filter(BehaviorStateWriter::canCopy).forEach(field -> {
+                var format = field.isFinal() ? "copyContents(source.$1L, target.$1L)" : "target.$1L = source.$1L";
+                method.addStatement(format, accessor(each, field));
+            });
+            method.endControlFlow();
+        }
+        return method.build();
+    }
+
     /** The private fields of a record are read through its accessors. */
-    private static CodeBlock field(PersistedBehavior behavior, String name) {
-        return behavior.declaration().kind() == Declaration.Kind.RECORD
-                ? CodeBlock.of("each.$L()", name)
-                : CodeBlock.of("each.$L", name);
+    private static String accessor(PersistedBehavior behavior, Field field) {
+        return field.name() + (behavior.declaration().kind() == Declaration.Kind.RECORD ? "()" : "");
     }
 
     // @Override

@@ -170,12 +170,25 @@ final class ChangeDetector<A> {
         var kept = Objects.requireNonNull(state.baselines, "baselines");
         boolean hasChanged = kept.rollBack(actor);
         if (isChanged(stack)) {
-            replaceStack.accept(state.readBehaviors(actor, state.behaviors, state.storedBehaviorSignature));
+            var committed = state.readBehaviors(actor, state.behaviors, state.storedBehaviorSignature);
+            if (!tryToRestore(stack, committed)) {
+                replaceStack.accept(committed);
+            }
             kept.rollBack(actor); // the side effects of their constructors
             hasChanged = true;
         }
         state.recorder.reset();
         return hasChanged;
+    }
+
+    /** Gives the behaviors of a stack the values of the committed ones, and returns whether they are now equal. */
+    boolean tryToRestore(List<Behavior> stack, List<Restored<?>> committed) {
+        if (stack.size() == committed.size() && isChanged(stack)) {
+            for (int at = 0; at < stack.size(); at++) {
+                state.type.copyBehavior(committed.get(at).behavior(), stack.get(at));
+            }
+        }
+        return !isChanged(stack);
     }
 
     private boolean isChanged(List<Behavior> stack) {

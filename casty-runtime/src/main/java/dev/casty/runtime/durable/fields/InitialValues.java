@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.fields;
 
 import dev.casty.runtime.durable.fields.InitialCollections.InstanceFactory;
+import dev.casty.spi.Detection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,8 +78,14 @@ public final class InitialValues<A> {
             return false;
         }
         var values = new LinkedHashMap<Integer, byte[]>();
-        Objects.requireNonNull(state.varyingFields, "varyingFields")
-                .forEach(field -> values.put(field, state.fields.get(field).encode(actor)));
+        var varying = Objects.requireNonNull(state.varyingFields, "varyingFields");
+        for (var each : state.fields) {
+            // A flag or an enum constant may be random too, although it was equal in the two instances.
+            var detection = state.type.detection(each.field);
+            if (varying.contains(each.field) || detection == Detection.BITS || detection == Detection.IDENTITY) {
+                values.put(each.field, each.encode(actor));
+            }
+        }
         var encoded = state.encoder.encode(out -> values.forEach((field, value) -> {
             out.packString(state.type.key(field).name());
             out.packString(state.type.signature(field));

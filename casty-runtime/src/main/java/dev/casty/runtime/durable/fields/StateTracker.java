@@ -206,15 +206,16 @@ public final class StateTracker<A> {
         return state.baselines != null;
     }
 
-    public boolean hasBehaviors(List<Behavior> stack) {
-        return state.encodeIfChanged(stack) == null;
+    /** See {@link ChangeDetector#tryToRestore}. */
+    public boolean tryToRestore(List<Behavior> stack, List<Restored<?>> committed) {
+        return detector.tryToRestore(stack, committed);
     }
 
     /**
      * Sets the fields back to their values after the last handler, and returns whether the state had changed.
      *
      * @param stack the current behavior stack, bottom first
-     * @param replaceStack gets the recreated behaviors, if they have changed
+     * @param replaceStack gets the recreated behaviors, if the given ones can't be restored in place
      */
     public boolean rollBack(A actor, List<Behavior> stack, Consumer<List<Restored<?>>> replaceStack) {
         return detector.rollBack(actor, stack, replaceStack);

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasSignatures whether the entry must include signatures, because the stored ones are different or missing
  * @param parts the changes to everything other than fields and behaviors, or null if there are none
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record StateDelta(
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record StateDelta(
         @Nullable FieldChange[] fields,
         byte @Nullable [] behaviors,
         boolean hasType,

@@ -70,6 +70,7 @@ final class HeldState {
     /** Waits until all earlier entries are durable, and releases their effects. Returns null if the hold has begun. */
     @Nullable
     Failed begin() {
+        turn.beforeTransaction();
         try {
             persistence.awaitWrites();
             var failure = persistence.settle();

@@ -3,6 +3,7 @@ package dev.casty.tests.turns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.ActorRef;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
@@ -12,10 +13,12 @@ import dev.casty.annotation.Prefix;
 import dev.casty.annotation.SaveState;
 import dev.casty.depth.CapturedLog;
 import dev.casty.testkit.Simulation;
+import dev.casty.transaction.Transaction;
 import dev.casty.transaction.TransactionAbortedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,19 +65,35 @@ class RollbackTest {
     }
 
     private static void rollBack(Simulation simulation, ShopRef shop, Shop.Action action, Cause cause) {
+        rollBack(
+                simulation,
+                cause,
+                shop,
+                () -> shop.ask(new Shop.Act(action, true)),
+                () -> shop.once("a").ask(new Shop.Act(action, true)),
+                tx -> shop.within(tx).ask(new Shop.Act(action, false)));
+    }
+
+    private static void rollBack(
+            Simulation simulation,
+            Cause cause,
+            ActorRef actor,
+            Runnable refusedAsk,
+            Runnable refusedRequest,
+            Consumer<Transaction> ask) {
         var vault = VaultRef.of(simulation.system(), "1");
         assertThatThrownBy(() -> {
                     switch (cause) {
-                        case REFUSAL -> shop.ask(new Shop.Act(action, true));
-                        case REFUSED_ONCE_REQUEST -> shop.once("a").ask(new Shop.Act(action, true));
+                        case REFUSAL -> refusedAsk.run();
+                        case REFUSED_ONCE_REQUEST -> refusedRequest.run();
                         case ABORT ->
-                            simulation.system().transaction(shop).run(tx -> {
-                                shop.within(tx).ask(new Shop.Act(action, false));
+                            simulation.system().transaction(actor).run(tx -> {
+                                ask.accept(tx);
                                 throw new Declined("no");
                             });
                         case ABORT_AFTER_PREPARE ->
-                            simulation.system().transaction(shop, vault).run(tx -> {
-                                shop.within(tx).ask(new Shop.Act(action, false));
+                            simulation.system().transaction(actor, vault).run(tx -> {
+                                ask.accept(tx);
                                 vault.within(tx).ask(new Vault.Jam());
                             });
                     }
@@ -136,6 +155,35 @@ class RollbackTest {
     void theSameActionLeavesATraceIfItsHandlerSucceeds(Shop.Action action) {
         assertThat(traceAfter((simulation, shop) -> shop.ask(new Shop.Act(action, false))))
                 .isNotEqualTo(traceAfter((simulation, shop) -> shop.ask(new Shop.Act(Shop.Action.NOTHING, false))));
+    }
+
+    static Stream<Arguments> changesOfABehavior() {
+        return Stream.of(Till.Change.values())
+                .flatMap(change -> Stream.of(Cause.values()).map(cause -> Arguments.of(change, cause)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesOfABehavior")
+    void aCallbackStillReachesItsBehaviorAfterARollback(Till.Change change, Cause cause) {
+        World.run((simulation, world) -> {
+            var till = TillRef.of(simulation.system(), "1");
+            till.ask(new Till.Open());
+            till.ask(new Till.Deposit());
+
+            rollBack(
+                    simulation,
+                    cause,
+                    till,
+                    () -> till.ask(new Till.Act(change, true)),
+                    () -> till.once("a").ask(new Till.Act(change, true)),
+                    tx -> till.within(tx).ask(new Till.Act(change, false)));
+            world.bank.complete(20L);
+            simulation.runUntilIdle();
+            simulation.crash();
+
+            assertThat(TillRef.of(simulation.system(), "1").ask(new Till.Count()))
+                    .isEqualTo("120 [20]");
+        });
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.casty.tests.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.casty.ActorFailedException;
 import dev.casty.annotation.Actor;
@@ -14,6 +15,7 @@ import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,8 @@ class UnstoredStateTest {
     record Reference() {}
 
     record Pay() {}
+
+    record Discount() {}
 
     record Delete() {}
 
@@ -43,7 +47,13 @@ class UnstoredStateTest {
     @Keyed("turn_invoice")
     @Prefix("Invoice")
     static final class Invoice {
+        private static final AtomicBoolean COIN = new AtomicBoolean();
+
         String reference = UUID.randomUUID().toString();
+
+        /** Stands for a random value that two instances happen to share. */
+        boolean isDiscounted = COIN.get();
+
         boolean isPaid;
 
         Invoice(String number) {}
@@ -51,6 +61,11 @@ class UnstoredStateTest {
         @On
         String reference(Reference query) {
             return reference;
+        }
+
+        @On
+        boolean discount(Discount query) {
+            return isDiscounted;
         }
 
         @On
@@ -156,6 +171,36 @@ class UnstoredStateTest {
             simulation.advance(Duration.ofHours(26));
 
             assertThat(invoice(simulation).ask(new Reference())).isEqualTo(second);
+        });
+    }
+
+    @Test
+    void theOtherSimpleValuesAreKeptWithIt() {
+        World.run((simulation, world) -> {
+            boolean isDiscounted = invoice(simulation).ask(new Discount());
+
+            simulation.crash();
+            Invoice.COIN.set(!isDiscounted);
+
+            assertThat(invoice(simulation).ask(new Discount())).isEqualTo(isDiscounted);
+        });
+    }
+
+    @Test
+    void aValueThatAnAbortedTransactionHasReadIsKept() {
+        World.run((simulation, world) -> {
+            var invoice = invoice(simulation);
+            var abort = catchThrowable(() -> simulation
+                    .system()
+                    .transaction(invoice)
+                    .run(tx -> {
+                        throw new Declined(invoice.within(tx).ask(new Reference()));
+                    }));
+
+            simulation.crash();
+
+            assertThat(invoice(simulation).ask(new Reference())).isEqualTo(abort.getMessage());
+            assertThat(InvoiceRef.all(simulation.system())).isEmpty();
         });
     }
 

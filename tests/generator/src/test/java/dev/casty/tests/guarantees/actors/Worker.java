@@ -233,7 +233,7 @@ final class Worker {
 
     void deaf(boolean deaf, WorkerContext ctx) {
         if (deaf && !isDeaf) {
-            ctx.become(new Deaf());
+            ctx.become(new Deaf(head));
         } else if (!deaf && isDeaf) {
             ctx.unbecome();
         }
@@ -242,6 +242,13 @@ final class Worker {
 
     /** Handles the messages of the application, and one kind of effect that depends on the release. */
     final class Deaf implements Behavior {
+        /** The attempt that has pushed this behavior. */
+        final int since;
+
+        Deaf(int since) {
+            this.since = since;
+        }
+
         @On
         void effect(Published message, WorkerContext ctx) {
             published(message, ctx);
@@ -249,6 +256,7 @@ final class Worker {
 
         @On
         int request(Request request, WorkerContext ctx) {
+            world.requireSameBehavior(Worker.this, since, this);
             return Worker.this.request(request, ctx);
         }
 

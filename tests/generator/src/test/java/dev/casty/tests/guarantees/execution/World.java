@@ -33,6 +33,7 @@ public final class World {
     private final Map<Integer, Integer> callFailures = new ConcurrentHashMap<>();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
     private final Map<Object, List<Cancellable>> timers = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<List<Object>, Object> behaviors = new ConcurrentHashMap<>();
     private final BiConsumer<Duration, Runnable> scheduler;
     private volatile boolean externalOutage;
     private volatile boolean isRepaired;
@@ -128,6 +129,13 @@ public final class World {
             tasks.get(number).run();
         } catch (RuntimeException e) {
             unexpected(e);
+        }
+    }
+
+    /** Checks that no rollback has replaced a behavior of an instance, because its callbacks would still change the old one. */
+    public void requireSameBehavior(Object instance, int since, Object behavior) {
+        if (behaviors.computeIfAbsent(List.of(instance, since), any -> behavior) != behavior) {
+            unexpected(new IllegalStateException("a rollback has replaced the behavior of attempt " + since));
         }
     }
 
