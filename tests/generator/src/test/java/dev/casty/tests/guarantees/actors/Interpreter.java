@@ -12,6 +12,7 @@ import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -82,8 +83,12 @@ final class Interpreter {
             ctx.stash();
             return Result.STASHED;
         }
-        commands.forEach(this::execute);
-        // Sent last, because blocking releases earlier sends. A deletion leaves no state that could prove its commit.
+        // Plain messages are sent last, because blocking would release them before the commit.
+        boolean blocks = commands.stream().anyMatch(Command.Block.class::isInstance);
+        commands.stream()
+                .sorted(Comparator.comparing(each -> blocks && each instanceof Command.Tell))
+                .forEachOrdered(this::execute);
+        // A deletion leaves no state that could prove its commit.
         if (commands.contains(new Command.Send()) || commands.contains(new Command.Delete())) {
             world.send(ctx.system(), begin.id());
         }
@@ -116,7 +121,8 @@ final class Interpreter {
             case Command.Unbecome unbecome -> worker.deaf(false, ctx);
             case Command.Throw failure -> {
                 if (world.handlerFails(effect, failure.failures())) {
-                    throw new InjectedFailure(!world.recorder().effect(effect).isRequest());
+                    var message = world.recorder().effect(effect);
+                    throw new InjectedFailure(!message.isRequest() && !message.isInMemory());
                 }
             }
             case Command.Block block -> world.block(ctx.system(), block.millis());

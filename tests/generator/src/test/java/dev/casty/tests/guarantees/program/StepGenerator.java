@@ -1,6 +1,7 @@
 package dev.casty.tests.guarantees.program;
 
 import static dev.casty.tests.fixtures.ExpectedFailure.FAILED_STAGE_DEPENDS_ON_WAY;
+import static dev.casty.tests.fixtures.ExpectedFailure.WATCH_MISSES_RESPAWN;
 
 import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ final class StepGenerator {
 
     /** Most steps go to one actor, so that they meet each other's work. */
     private final String subject;
+
+    private boolean hasNamedEnded;
 
     StepGenerator(Storage storage, long seed) {
         this.storage = storage;
@@ -99,6 +102,11 @@ final class StepGenerator {
         if (choices.oneIn(3) && canParticipate(actor)) {
             return new Action.Step(node, actor, Way.ABORTED_TRANSACTION, List.copyOf(commands));
         }
+        int stop = commands.indexOf(new Command.StopChild());
+        if (defaults == Defaults.V1 && stop >= 0) {
+            // Its successor would start at once, so the child really stops, and only a restart brings it back.
+            commands.subList(stop, commands.size()).removeIf(Command.Spawn.class::isInstance);
+        }
         commands.add(new Command.Decline(defaults == Defaults.V1 || choices.oneIn(2)));
         return new Action.Step(node, actor, way(actor), List.copyOf(commands));
     }
@@ -113,7 +121,7 @@ final class StepGenerator {
             case 0, 1 -> new Command.Schedule(betweenSteps(), CHANGE);
             case 2 -> new Command.Pipe(betweenSteps(), CHANGE);
             case 3 -> new Command.Remind(REMINDER, betweenSteps(), false, CHANGE);
-            case 4, 5, 6 -> new Command.Watch(other(actor), List.of());
+            case 4, 5, 6 -> watch(other(actor));
             case 7 ->
                 new Command.Spawn(choices.oneIn(2) ? CHANGE : List.of(new Command.Schedule(betweenSteps(), CHANGE)));
             case 8 -> choices.oneOf(List.of(new Command.CancelTimers(), new Command.Cancel(REMINDER)));
@@ -136,9 +144,18 @@ final class StepGenerator {
     /** An actor ends, while another watches it and may get its last message. */
     private List<Action> watchedEnding(int node, String actor) {
         var watcher = other(actor);
+        var watch = watch(actor);
+        hasNamedEnded |= actor.equals(NAMED);
         return List.of(
-                new Action.Step(choices.node(), watcher, way(watcher), List.of(new Command.Watch(actor, List.of()))),
+                new Action.Step(choices.node(), watcher, way(watcher), List.of(watch)),
                 new Action.Step(node, actor, way(actor), ending(actor, watcher)));
+    }
+
+    private Command watch(String target) {
+        boolean mayBeRespawned = storage.isCluster() && target.equals(NAMED) && hasNamedEnded;
+        return mayBeRespawned && WATCH_MISSES_RESPAWN.isAvoided()
+                ? new Command.Change()
+                : new Command.Watch(target, List.of());
     }
 
     private List<Command> ending(String actor, String watcher) {
