@@ -120,6 +120,11 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
     }
 
     @Override
+    public boolean mayHoldDerivedState() {
+        return false;
+    }
+
+    @Override
     public ActorFactory<Shop> factory(Unpacker in) {
         return switch (Arguments.begin(in)) {
             case "" -> {
