@@ -79,6 +79,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return 1;
     }
 
+    /** Returns whether the class is durable, and has version 2 of the defaults or a later one. */
+    public final boolean hasLosslessDefaults() {
+        return durable() && defaults() >= 2;
+    }
+
     /**
      * Returns whether an instance of a durable actor may hold state that is derived from its persisted fields, so that
      * restoring those fields is not enough for a rollback. Older annotation processors have examined only the classes that

@@ -9,7 +9,7 @@ public enum Policy {
 
     /** The defaults concern only durable actors. */
     public static Policy of(ActorType<?, ?> type) {
-        return type.durable() && type.defaults() >= 2 ? V2 : V1;
+        return type.hasLosslessDefaults() ? V2 : V1;
     }
 
     /** Whether a refusal without an exception, such as {@code ctx.refuse}, rolls its handler back too. */
