@@ -413,11 +413,13 @@ class RefusalRollbackTest {
     }
 
     @Test
-    void anotherCallerDoesNotGetTheRefusal() {
+    void anotherCallerKeepsWaitingIfItsReplyIsRolledBack() {
         var waiting = jar.askAsync(new Wait());
 
         assertThatThrownBy(() -> jar.ask(new WakeAndRefuse())).hasRootCauseMessage("no funds");
-        assertThatThrownBy(() -> sim.await(waiting)).rootCause().hasMessageContaining("another message was refused");
+        sim.advance(Duration.ofSeconds(1));
+
+        assertThat(waiting).isNotDone();
     }
 
     private int settled(int number) {
