@@ -301,7 +301,7 @@ class RefusalRollbackTest {
 
         @On
         void wakeAndRefuse(WakeAndRefuse wake, JarContext ctx) {
-            WAITING.removeFirst().send(++cents);
+            WAITING.getLast().send(++cents);
             ctx.refuse(noFunds());
         }
 
@@ -420,6 +420,8 @@ class RefusalRollbackTest {
         sim.advance(Duration.ofSeconds(1));
 
         assertThat(waiting).isNotDone();
+        Jar.WAITING.removeLast().send(7);
+        assertThat(sim.await(waiting)).isEqualTo(7);
     }
 
     private int settled(int number) {

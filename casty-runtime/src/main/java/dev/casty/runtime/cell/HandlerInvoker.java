@@ -373,8 +373,15 @@ final class HandlerInvoker {
     /** If the actor has restarted, the callback still refers to the previous instance's fields. */
     private static void runCallback(Cell cell, Continuation<?, ?> continuation) {
         var creator = continuation.creator;
-        if (creator == null || creator.instance() == cell.instance() || !cell.hasDurableState()) {
+        if (creator == null || !cell.hasDurableState()) {
             continuation.run(cell.ref());
+            return;
+        } else if (creator.instance() == cell.instance()) {
+            if (creator.losesChangeOf(() -> continuation.run(cell.ref()))) {
+                throw new IllegalStateException("a callback of " + cell.path()
+                        + " modified a collection that a rollback has replaced. It must read the collection"
+                        + " from the field again");
+            }
             return;
         }
         var guard = cell.turn().persistence().staleInstanceGuard();

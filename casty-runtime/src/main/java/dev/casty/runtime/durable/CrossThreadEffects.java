@@ -6,6 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,11 @@ final class CrossThreadEffects {
     private volatile long step;
     /** Whether the actor has stopped or been passivated, and no longer drains the queue. */
     private volatile boolean ended;
-    /** Whether the handler is blocked in an ask, with all earlier changes durable. */
-    private volatile boolean blocked;
+    /**
+     * Null unless the handler is blocked in an ask, with all earlier changes durable. Tells whether another thread has changed the
+     * fields since then.
+     */
+    private volatile @Nullable BooleanSupplier blocked;
     /** The journal's last rejection. Effects submitted before its step may depend on the rejected changes. */
     private volatile @Nullable Failure<JournalException> rejection;
 
@@ -46,7 +50,11 @@ final class CrossThreadEffects {
         final DeferredEffect effect;
         final boolean followsCallback;
 
-        Submission(long step, DeferredEffect effect, boolean followsCallback) {
+        /** Whether it depends on a change that only the end of the blocked handler can commit. */
+        final boolean awaitsHandler;
+
+        Submission(long step, DeferredEffect effect, boolean followsCallback, boolean awaitsHandler) {
+            this.awaitsHandler = awaitsHandler;
             this.followsCallback = followsCallback;
             this.step = step;
             this.effect = effect;
@@ -95,8 +103,8 @@ final class CrossThreadEffects {
         transactionStep = step;
     }
 
-    void setBlocked(boolean isBlocked) {
-        blocked = isBlocked;
+    void setBlocked(@Nullable BooleanSupplier isChanged) {
+        blocked = isChanged;
     }
 
     /** Records that the journal has rejected changes, which invalidates all effects submitted so far. */
@@ -131,11 +139,12 @@ final class CrossThreadEffects {
             effect.release();
             return;
         }
-        var submission = new Submission(now, effect, followsCallback);
+        var isChanged = followsCallback ? blocked : null;
+        var submission = new Submission(now, effect, followsCallback, isChanged != null && isChanged.getAsBoolean());
         var known = submitted;
         var queue = known != null ? known : createQueue();
         queue.add(submission);
-        boolean wasBlocked = blocked;
+        boolean wasBlocked = blocked != null && !submission.awaitsHandler;
         if (!wasBlocked && !ended) {
             appender.requestSettling();
         } else if (queue.remove(submission)) {
@@ -183,7 +192,7 @@ final class CrossThreadEffects {
     void drainTo(EffectQueue queue, boolean canDetect) {
         var source = submitted;
         for (var each = source == null ? null : source.peek(); source != null && each != null; each = source.peek()) {
-            if (canDetect && awaitsDetection(each)) {
+            if ((canDetect || each.awaitsHandler && each.step == step) && awaitsDetection(each)) {
                 appender.requestSettling();
                 return;
             } else if (source.remove(each)) {

@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +79,10 @@ public final class DeferredEffects {
      * Called before the handler blocks on another actor. Waits until earlier changes are durable, and then releases the
      * messages that the handler has sent so far. Until {@link #afterBlocking}, effects from other threads are released
      * immediately too, because the awaited reply may depend on them.
+     *
+     * @param isChanged whether a callback has changed the fields meanwhile, so that its reply has to wait nonetheless
      */
-    void beforeBlocking() {
+    void beforeBlocking(BooleanSupplier isChanged) {
         if (!isHolding()) {
             return; // called from a constructor, which has not seen the state
         }
@@ -89,7 +92,7 @@ public final class DeferredEffects {
         if (cause != null) {
             throw cause;
         }
-        crossThread.setBlocked(true);
+        crossThread.setBlocked(isChanged);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
         hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
@@ -103,7 +106,7 @@ public final class DeferredEffects {
 
     /** Called when the awaited reply has arrived or failed. */
     public void afterBlocking() {
-        crossThread.setBlocked(false);
+        crossThread.setBlocked(null);
     }
 
     // ---- in a transaction, whose handlers all count as one

@@ -18,6 +18,7 @@ import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,7 @@ public final class Persistence {
         long expected = appender.lastDurable();
         var current = recovery.load();
         if (appender.lastAppended() == expected) {
+            IntStream.range(0, state.type().size()).forEach(this::beforeRestore);
             current.copy(factory.create(), instance);
         }
         return appender.lastAppended() == expected;
@@ -327,9 +329,16 @@ public final class Persistence {
      */
     boolean restoreFields(Consumer<List<Restored<?>>> replaceBehaviors) {
         var current = Objects.requireNonNull(state.tracker(), "state");
-        boolean hadChanged = current.rollBack(actor.instance(), actor.behaviors(), replaceBehaviors);
+        boolean hadChanged =
+                current.rollBack(actor.instance(), actor.behaviors(), this::beforeRestore, replaceBehaviors);
         state.rollBack();
         return hadChanged;
+    }
+
+    private void beforeRestore(int field) {
+        if (staleInstanceGuard != null) {
+            staleInstanceGuard.beforeRestore(field);
+        }
     }
 
     /** Returns why an entry was rejected, or null. */

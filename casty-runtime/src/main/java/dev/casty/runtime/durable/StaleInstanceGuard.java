@@ -6,6 +6,7 @@ import dev.casty.spi.Restored;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ public final class StaleInstanceGuard {
     private final LoadedState state;
     /** The stale instance whose callback is running, or null. */
     private @Nullable ActorInstance running;
+
+    /** The objects that the latest callback may have captured. */
+    private @Nullable ActorInstance latest;
 
     /** The latest instance that was abandoned with unanswered asks, for as long as they refer to it. */
     private WeakReference<@Nullable WatchedInstance> abandoned = new WeakReference<>(null);
@@ -39,7 +43,28 @@ public final class StaleInstanceGuard {
             return null;
         }
         var stale = running;
-        return stale == null ? new ActorInstance(instance, actor.behaviors()) : stale;
+        if (stale != null) {
+            return stale;
+        }
+        var known = latest != null && latest.instance() == instance ? latest.fields() : null;
+        var fields = IntStream.range(0, state.type().size())
+                .mapToObj(field -> known == null || known.get(field).areReplaced()
+                        ? collectionsIn(instance, field)
+                        : known.get(field))
+                .toList();
+        latest = new ActorInstance(instance, actor.behaviors(), fields);
+        return latest;
+    }
+
+    private CapturedCollections collectionsIn(Object instance, int field) {
+        return new CapturedCollections(visitor -> state.decode(List.of()).forEachCollection(instance, field, visitor));
+    }
+
+    /** Called before a field of the running instance is restored. */
+    void beforeRestore(int field) {
+        if (latest != null) {
+            latest.fields().get(field).beforeRestore();
+        }
     }
 
     /**
@@ -50,16 +75,18 @@ public final class StaleInstanceGuard {
      */
     public @Nullable IllegalStateException run(ActorInstance stale, Runnable body) {
         var encoder = state.decode(List.of());
+        stale.fields().forEach(CapturedCollections::beforeRestore);
         // So that the callback can't expose rolled-back values.
         ignoring(() -> encoder.copy(actor.instance(), stale.instance()));
         var before = encoder.encodeAll(stale.instance(), stale.behaviors());
         running = stale;
+        boolean hasLostChange;
         try {
-            ignoring(body);
+            hasLostChange = stale.losesChangeOf(() -> ignoring(body));
         } finally {
             running = null;
         }
-        if (Arrays.equals(before, encoder.encodeAll(stale.instance(), stale.behaviors()))) {
+        if (!hasLostChange && Arrays.equals(before, encoder.encodeAll(stale.instance(), stale.behaviors()))) {
             return null;
         }
         return new IllegalStateException("a callback of " + actor.path()

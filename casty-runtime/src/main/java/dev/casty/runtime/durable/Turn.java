@@ -362,7 +362,8 @@ public final class Turn {
             throw new IllegalStateException(
                     actor.path() + " must not ask another actor in a hook that sees fields which were rolled back");
         }
-        effects().beforeBlocking();
+        boolean mayReply = effects().isHolding() && actor.isDurable() && actor.owesRepliesFromMemory();
+        effects().beforeBlocking(mayReply ? persistence.staleInstanceGuard().watch() : () -> false);
     }
 
     // ---- committing

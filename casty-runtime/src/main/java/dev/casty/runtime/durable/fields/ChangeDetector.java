@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,15 +167,16 @@ final class ChangeDetector<A> {
     }
 
     /** See {@link StateTracker#rollBack}. */
-    boolean rollBack(A actor, List<Behavior> stack, Consumer<List<Restored<?>>> replaceStack) {
+    boolean rollBack(
+            A actor, List<Behavior> stack, IntConsumer beforeRestore, Consumer<List<Restored<?>>> replaceStack) {
         var kept = Objects.requireNonNull(state.baselines, "baselines");
-        boolean hasChanged = kept.rollBack(actor);
+        boolean hasChanged = kept.rollBack(actor, beforeRestore);
         if (isChanged(stack)) {
             var committed = state.readBehaviors(actor, state.behaviors, state.storedBehaviorSignature);
             if (!tryToRestore(stack, committed)) {
                 replaceStack.accept(committed);
             }
-            kept.rollBack(actor); // the side effects of their constructors
+            kept.rollBack(actor, beforeRestore); // the side effects of their constructors
             hasChanged = true;
         }
         state.recorder.reset();

@@ -6,6 +6,7 @@ import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Keeps an encoded copy of each field as of the last commit, from which a handler's changes are rolled back without a
@@ -34,10 +35,11 @@ final class FieldBaselines<A> {
     }
 
     /** Restores the fields that have changed, and returns whether there were any. */
-    boolean rollBack(A actor) {
+    boolean rollBack(A actor, IntConsumer beforeRestore) {
         boolean hasChanged = false;
         for (var each : baselines) {
             if (each.tracker.isChanged(actor)) {
+                beforeRestore.accept(each.tracker.field);
                 each.rollBack(actor);
                 hasChanged = true;
             }

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.request.RequestRow;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -215,10 +217,12 @@ public final class StateTracker<A> {
      * Sets the fields back to their values after the last handler, and returns whether the state had changed.
      *
      * @param stack the current behavior stack, bottom first
+     * @param beforeRestore gets the number of each field that has changed
      * @param replaceStack gets the recreated behaviors, if the given ones can't be restored in place
      */
-    public boolean rollBack(A actor, List<Behavior> stack, Consumer<List<Restored<?>>> replaceStack) {
-        return detector.rollBack(actor, stack, replaceStack);
+    public boolean rollBack(
+            A actor, List<Behavior> stack, IntConsumer beforeRestore, Consumer<List<Restored<?>>> replaceStack) {
+        return detector.rollBack(actor, stack, beforeRestore, replaceStack);
     }
 
     // ---- what is committed with an entry
@@ -350,5 +354,21 @@ public final class StateTracker<A> {
     /** Encodes the fields and behaviors of any instance, or returns null if that fails. */
     public byte @Nullable [] encodeAll(A actor, List<Behavior> stack) {
         return new StateSnapshots<>(state).encodeAll(actor, stack);
+    }
+
+    /** Visits the collections and maps in a field of any instance, at every depth. */
+    public void forEachCollection(A actor, int field, Consumer<Object> visitor) {
+        var outermost = state.type.isCollection(field)
+                ? FieldContents.of(state.type, actor, field).collection()
+                : null;
+        if (outermost != null) {
+            visitor.accept(outermost);
+        }
+        try {
+            state.encoder.encode(
+                    out -> state.type.write(actor, field, out.ofField().reportingNested(visitor)));
+        } catch (RuntimeException e) {
+            // A handler that is being rolled back may have left a value that can't be encoded.
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.casty.ActorFailedException;
+import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
@@ -13,6 +14,10 @@ import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Provided;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,6 +46,10 @@ class UnstoredStateTest {
     record Quote() {}
 
     record CollectAndNotify() {}
+
+    record Consult() {}
+
+    record Book() {}
 
     @Actor
     @Durable
@@ -97,6 +106,7 @@ class UnstoredStateTest {
     @Prefix("Purse")
     static final class Purse {
         long cents = 100;
+        Map<String, List<Long>> bookings = new HashMap<>();
         private final World world;
 
         Purse(String name, @Provided World world) {
@@ -121,9 +131,27 @@ class UnstoredStateTest {
         @On
         void spend(Spend order) {
             cents -= order.cents();
+            bookings.computeIfAbsent("out", any -> new ArrayList<>()).add(order.cents());
             if (cents < 0) {
                 throw new Declined("overdrawn");
             }
+        }
+
+        @On
+        void consult(Consult order, PurseContext ctx) {
+            ctx.actor(AdviserRef.spec()).ask(order);
+        }
+
+        @On
+        void book(Book order, PurseContext ctx, ReplyTo<Integer> reply) {
+            var captured = bookings.computeIfAbsent("in", any -> new ArrayList<>());
+            ctx.pipeToSelf(
+                    world.bank,
+                    (self, credit) -> {
+                        captured.add(credit);
+                        reply.send(captured.size());
+                    },
+                    (self, failure) -> reply.fail(failure));
         }
 
         @On
@@ -134,6 +162,29 @@ class UnstoredStateTest {
         @On
         void fail(Fail order) {
             throw new IllegalStateException("a bug");
+        }
+    }
+
+    /** Makes the bank answer while its caller is blocked. */
+    @Actor
+    @Prefix("Adviser")
+    static final class Adviser {
+        private final World world;
+
+        Adviser(@Provided World world) {
+            this.world = world;
+        }
+
+        @On
+        CompletionStage<Boolean> consult(Consult order, AdviserContext ctx) {
+            world.bank.complete(20L);
+            ctx.schedule(Duration.ofSeconds(1), new Pay());
+            return world.mail;
+        }
+
+        @On
+        void answer(Pay due) {
+            world.mail.complete(true);
         }
     }
 
@@ -313,6 +364,53 @@ class UnstoredStateTest {
             abortWhileTheBankAnswers(simulation, world);
 
             assertThat(simulation.await(reply)).isEqualTo(20);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplyWaitsForABlockedHandlerOnlyIfItsCallbackHasChangedAField(boolean changes) {
+        World.run((simulation, world) -> {
+            var reply = changes
+                    ? purse(simulation).askAsync(new Collect())
+                    : purse(simulation).askAsync(new Quote());
+            var wasEarly = world.mail.thenApply(sent -> reply.isDone());
+
+            purse(simulation).ask(new Consult());
+
+            assertThat(wasEarly).isCompletedWithValue(!changes);
+            assertThat(simulation.await(reply)).isEqualTo(changes ? 120 : 20);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackFailsIfItChangesACollectionThatHasBeenReplaced(boolean restarts) {
+        World.run((simulation, world) -> {
+            var reply = purse(simulation).askAsync(new Book());
+            assertThatThrownBy(
+                            restarts
+                                    ? () -> purse(simulation).ask(new Fail())
+                                    : () -> purse(simulation).ask(new Spend(500)))
+                    .isInstanceOf(restarts ? ActorFailedException.class : Declined.class);
+
+            world.bank.complete(20L);
+
+            assertThatThrownBy(() -> simulation.await(reply))
+                    .hasStackTraceContaining("a callback of /turn_purse-1 modified");
+        });
+    }
+
+    @Test
+    void aCallbackMayChangeACollectionThatItCapturedAfterARollback() {
+        World.run((simulation, world) -> {
+            assertThatThrownBy(() -> purse(simulation).ask(new Spend(500))).isInstanceOf(Declined.class);
+            var reply = purse(simulation).askAsync(new Book());
+            purse(simulation).ask(new Spend(1));
+
+            world.bank.complete(20L);
+
+            assertThat(simulation.await(reply)).isOne();
         });
     }
 }
