@@ -10,7 +10,7 @@ final class DefaultsOption {
     /** The behavior of programs that don't set the option, which never changes. */
     static final int ORIGINAL = 1;
 
-    private static final int LATEST = 2;
+    private static final int LATEST = 3;
 
     private DefaultsOption() {}
 

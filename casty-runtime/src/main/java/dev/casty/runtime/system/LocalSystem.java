@@ -257,7 +257,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
                         environment.effects().wakeControl().health())
                 .flatMap(Optional::stream);
         var added = healthChecks.stream().flatMap(each -> each.get().stream());
-        return new Health(Stream.concat(own, added).toList());
+        var hazards = environment.eventBus().hazards().warnings().stream();
+        return new Health(Stream.concat(Stream.concat(own, added), hazards).toList());
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class EventBus implements Events {
     private final SystemEventLog log;
     private final Outages outages;
     private final LossLog losses;
+    private final Hazards hazards;
     private final SystemListeners listeners;
     private final Set<Class<?>> keptByChildren = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> refusals = ConcurrentHashMap.newKeySet();
@@ -45,6 +46,7 @@ public final class EventBus implements Events {
         this.listeners = listeners;
         log = new SystemEventLog(system, clock);
         losses = new LossLog(log, clock);
+        hazards = new Hazards(log, clock);
         outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
 
@@ -148,6 +150,10 @@ public final class EventBus implements Events {
     /** Returns true once for each class of refusal, so that it is checked and warned about only once. */
     public boolean isFirstRefusal(Class<?> exception) {
         return !refusals.contains(exception) && refusals.add(exception);
+    }
+
+    public Hazards hazards() {
+        return hazards;
     }
 
     public LossLog losses() {

@@ -102,6 +102,11 @@ final class SystemEventLog {
         }
     }
 
+    /** Logs a warning that its caller gives only once. */
+    void warn(String text) {
+        Log.LOG.warn("{}: {}", system, text);
+    }
+
     private static RateLimit newLimit(Class<?> source) {
         return new RateLimit(PER_SECOND, Duration.ofSeconds(1));
     }
