@@ -31,6 +31,8 @@ module dev.casty {
             dev.casty.cluster,
             dev.casty.postgres,
             dev.casty.testkit;
+    exports dev.casty.runtime.actor.origin to
+            dev.casty.cluster;
     exports dev.casty.runtime.actor.send to
             dev.casty.postgres;
     exports dev.casty.runtime.actor.telemetry to

@@ -170,6 +170,10 @@ public final class SagaStep {
         return this;
     }
 
+    public boolean hasKnownReceivers() {
+        return receivers != null;
+    }
+
     /** Returns whether the step may send calls or deliveries to a ref of this class. */
     public boolean maySendTo(Class<?> ref) {
         return (reach == Reach.ACTORS || reach == Reach.BOTH) && (receivers == null || receivers.contains(ref));

@@ -44,7 +44,10 @@ public enum Capability {
     PENDING_SPAWNS("pending-spawns"),
 
     /** Reassembles replicated entries that are larger than a message. */
-    FRAGMENTS("fragments");
+    FRAGMENTS("fragments"),
+
+    /** Rejects the changes of read-only messages. */
+    READ_ONLY_MESSAGES("read-only-messages");
 
     private final String wireName;
 

@@ -79,6 +79,11 @@ public final class PeerLink implements ReliableSession.Effects {
         return links.negotiation().supports(peer, feature);
     }
 
+    /** Whether the peer has announced a version without a feature. */
+    public boolean lacks(Capability feature) {
+        return !links.negotiation().lacking(feature, List.of(peer)).isEmpty();
+    }
+
     public RemoteBackpressure backpressure() {
         return backpressure;
     }

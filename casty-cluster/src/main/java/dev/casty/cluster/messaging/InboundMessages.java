@@ -25,6 +25,7 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
 import dev.casty.runtime.durable.transaction.HoldRequest;
@@ -252,7 +253,7 @@ public final class InboundMessages {
             if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
                 return true;
             }
-            var content = observe(inbound, to, message);
+            var content = withMark(inbound, to, observe(inbound, to, message));
             var element = inbound.isAsk() ? incomingAsk(inbound, content, to, table.reply(number)) : content;
             if (!delivery.test(element)) {
                 inbound.payload().readerIndex(start); // it will be read again
@@ -302,7 +303,7 @@ public final class InboundMessages {
             if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
                 return true;
             }
-            var content = observe(inbound, to, message);
+            var content = withMark(inbound, to, observe(inbound, to, message));
             var reply = TaggedAsks.withStatus(table.reply(number));
             var asker = callerOf(inbound, reply, position != null);
             return delivery.test(replies.local().receivedRequest(content, to, asker, header.tag(), position));
@@ -313,6 +314,11 @@ public final class InboundMessages {
             refuse(inbound, e);
         }
         return true;
+    }
+
+    private Object withMark(InboundMessage inbound, ActorEndpoint to, Object content) {
+        var mark = OriginMark.in(TypeExchange.headers(inbound.payload()), inbound.isAsk());
+        return mark == null ? content : replies.local().marked(content, to, mark);
     }
 
     /** Returns the message, wrapped if a message listener is observing it. */

@@ -2,13 +2,16 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.Addresses;
@@ -24,8 +27,11 @@ public final class OutboundMessages {
     private final Addresses addresses;
     private final MessageLimits limits;
     private final ReplyOrder order;
+    private final HostedSystem local;
 
-    public OutboundMessages(PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order) {
+    public OutboundMessages(
+            PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order, HostedSystem local) {
+        this.local = local;
         this.order = order;
         this.pending = pending;
         this.addresses = addresses;
@@ -40,7 +46,8 @@ public final class OutboundMessages {
     public boolean tell(PeerLink link, Addressing addressing, ActorAddress to, MessageTable table, Object element) {
         var message = ObservedMessage.unwrap(element);
         int number = table.require(message);
-        return link.send(table.message(number).type(), ObservedMessage.headersOf(element), out -> {
+        var headers = withMark(ObservedMessage.headersOf(element), ObservedMessage.markOf(element), link);
+        return link.send(table.message(number).type(), headers, out -> {
             out.writeByte(addressing.tellKind);
             to.write(out);
             writeMessage(out, table, number, message, null);
@@ -57,7 +64,7 @@ public final class OutboundMessages {
                 ask.tag() == null ? table.reply(number) : TaggedAsks.withStatus(table.reply(number)));
         boolean sent = false;
         try {
-            sent = link.send(table.message(number).type(), headersOf(ask), out -> {
+            sent = link.send(table.message(number).type(), withMark(headersOf(ask), ask.origin(), link), out -> {
                 Primitives.writeVarint(out.writeByte(addressing.askKind), askNumber);
                 Primitives.writeVarint(out, millis(ask));
                 to.write(out);
@@ -74,6 +81,13 @@ public final class OutboundMessages {
             }
         }
         return sent;
+    }
+
+    private Map<String, String> withMark(Map<String, String> headers, @Nullable OriginMark mark, PeerLink link) {
+        if (mark != null && mark.isEnforced() && link.lacks(Capability.READ_ONLY_MESSAGES)) {
+            local.reportOlderNode(mark.turn(), link.peer().address().toString());
+        }
+        return mark == null ? headers : mark.addedTo(headers);
     }
 
     private Map<String, String> headersOf(PendingAsk ask) {

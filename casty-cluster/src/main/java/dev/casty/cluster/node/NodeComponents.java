@@ -158,7 +158,7 @@ final class NodeComponents {
                 local,
                 loop,
                 links,
-                new OutboundMessages(pending, refs, limits, order),
+                new OutboundMessages(pending, refs, limits, order, local),
                 replies,
                 barriers,
                 watches,

@@ -142,6 +142,11 @@ public abstract sealed class ClusteredTarget implements Target, ActorEndpoint, W
     }
 
     @Override
+    public final ActorType<?, ?> knownType() {
+        return type;
+    }
+
+    @Override
     public final boolean isDurable() {
         return type.standsFor().durable();
     }

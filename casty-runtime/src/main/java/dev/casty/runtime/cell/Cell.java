@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.behavior.Stash;
@@ -29,6 +30,8 @@ import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.mailbox.QueueNode;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -41,6 +44,7 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.TurnHost;
@@ -58,6 +62,7 @@ import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -314,6 +319,47 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public Input input() {
         return !isMarked(Marks.IN_HOOK) && element() instanceof Input input ? input : Input.SENT;
+    }
+
+    @Override
+    public @Nullable OriginMark receivedMark() {
+        var element = OriginMark.isInUse() ? element() : null;
+        if (element instanceof Continuation<?, ?> continuation) {
+            return continuation.mark;
+        }
+        return isMarked(Marks.IN_HOOK)
+                ? null
+                : ObservedMessage.markOf(element instanceof Input input ? input.observed() : element);
+    }
+
+    @Override
+    public @Nullable RepeatableTurn repeatableTurn() {
+        return isHolding() ? turn().repeatable() : null;
+    }
+
+    @Override
+    public void beforeRequest(RetryingRequest request, Ask ask) {
+        boolean isOfStep = instance instanceof SagaActor<?>
+                && hasDurableState()
+                && CellEffects.of(this).saga().takesRequest(request, ask);
+        if (!isOfStep && request.id() != null) {
+            request.setAge(ageOf(OnceAsks.Request.of(request)));
+        }
+    }
+
+    @Override
+    public long beforeTransaction(String id, BooleanSupplier hasHadNoEffect) {
+        return ageOf(new OnceAsks.Request("a transaction", id, hasHadNoEffect, () -> false));
+    }
+
+    private long ageOf(OnceAsks.Request request) {
+        if (!Policy.isStrict(type())) {
+            return 0;
+        } else if (hasDurableState()) {
+            return turn().onceAsks().add(request);
+        }
+        var key = List.of(input().effectId(), request.receiver(), request.id());
+        return environment().effects().requestAges().of(key, request.hasHadNoEffect(), wallMillis());
     }
 
     // ---- actions that a rollback undoes
@@ -726,6 +772,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         if (effect instanceof HeldReply(var ask, var outcome, var refusal) && refusal != null && ask == currentAsk()) {
             Replier.refusedThroughHandle(this, refusal);
         }
+    }
+
+    @Override
+    public ActorType<?, ?> knownType() {
+        return type();
     }
 
     @Override

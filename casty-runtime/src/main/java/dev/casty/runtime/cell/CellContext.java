@@ -13,6 +13,8 @@ import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
@@ -215,6 +217,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         Objects.requireNonNull(done, "done");
         Objects.requireNonNull(failed, "failed");
         var continuation = new Continuation<R, T>(cell, done, failed);
+        var mark = OriginMark.isInUse() ? ReadOnlyRule.restrictionOf(cell) : null;
+        continuation.mark = mark == null ? null : mark.passedTo(cell.path());
         if (cell.isReplaceable()) {
             track(continuation, stage);
         }

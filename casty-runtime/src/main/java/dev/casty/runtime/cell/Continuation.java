@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorRef;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.ActorInstance;
@@ -31,6 +32,10 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
 
     /** How often another process had changed the actor by then. */
     int outdatedInstances;
+
+    /** The mark of the read-only message whose handler has registered the callbacks, or null. */
+    @Nullable
+    OriginMark mark;
 
     private final ReceivingCell cell;
     private final BiConsumer<R, T> done;

@@ -15,6 +15,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
@@ -23,6 +24,7 @@ import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.transaction.HoldRequest;
@@ -276,6 +278,9 @@ final class HandlerInvoker {
         var cold = cell.cold();
         if (cold.transientReceiver == null) {
             cold.transientReceiver = new TransientReceiver();
+            if (Policy.isStrict(cell.type())) {
+                OriginMark.enable();
+            }
         }
         if (cold.transientReceiver.accepts(delivered)) {
             process(cell, delivered.message(), delivered, delivered.observed());
@@ -381,6 +386,10 @@ final class HandlerInvoker {
                 throw new IllegalStateException("a callback of " + cell.path()
                         + " modified a collection that a rollback has replaced. It must read the collection"
                         + " from the field again");
+            }
+            var rejection = cell.turn().rejectedChange();
+            if (rejection != null) {
+                throw rejection;
             }
             return;
         }

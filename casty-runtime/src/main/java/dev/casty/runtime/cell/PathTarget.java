@@ -87,6 +87,11 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
+    public ActorType<?, ?> knownType() {
+        return type;
+    }
+
+    @Override
     public boolean isDurable() {
         return type.standsFor().durable();
     }

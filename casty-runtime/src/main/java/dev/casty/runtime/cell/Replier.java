@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
+import dev.casty.runtime.actor.event.Hazard;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.CallResult;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Implements the replies that a handler gives other than by returning them: through its context, a {@code ReplyTo} or a stage.
  */
 final class Replier {
+    private static final Hazard LATE_FAILURE =
+            new Hazard("Make the change when the result has arrived, in an @OnResult method or a saga's step");
+
     private Replier() {}
 
     // ---- ctx.reply and ctx.refuse
@@ -129,6 +133,9 @@ final class Replier {
             }
         }
         cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
+        if (cell.hasDurableState() && cell.turn().hasChanges()) {
+            reportIfFails(cell, stage, Descriptions.name(message));
+        }
         cell.input().runsUntil(stage);
         if (isStored) {
             return;
@@ -140,6 +147,21 @@ final class Replier {
                 stageFailed(cell, ask, message, Continuation.unwrap(later));
             } else if (ask != null) {
                 cell.whenDurable(HeldReply.of(ask, reply));
+            }
+        });
+    }
+
+    /** A rollback is not safe either, because a callback may have reversed the change. */
+    private static void reportIfFails(Cell cell, CompletionStage<?> stage, String message) {
+        stage.whenComplete((reply, failure) -> {
+            if (failure != null) {
+                cell.events()
+                        .hazards()
+                        .report(
+                                cell.actorClass(),
+                                LATE_FAILURE,
+                                () -> "the stage that " + cell.path() + " returned for " + message
+                                        + " has failed, but the handler's change stays");
             }
         });
     }

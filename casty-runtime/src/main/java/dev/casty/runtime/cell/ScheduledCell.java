@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RequestAttempt;
-import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -18,8 +17,11 @@ import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.Admission;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.CellStats;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -51,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
  * before it checks the cell's state, while the cell publishes its state before it checks for messages.
  */
-abstract class ScheduledCell extends NamedCell implements Task {
+abstract class ScheduledCell extends NamedCell implements SendingActor, Task {
     private static final VarHandle SUSPENDED;
     private static final VarHandle SYSTEM_MAIL;
     private static final VarHandle STATE;
@@ -149,7 +151,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
     public final void tell(Object element) {
         // Duplicates the fast path of Sending.tell, to save one level of inlining between two turns.
         int epoch = ListenerEpoch.current();
-        if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch)) && EffectHolder.current() == null) {
+        if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch))
+                && !OriginMark.isInUse()
+                && EffectHolder.current() == null) {
             deliver(element);
         } else {
             Sending.tell(environment(), this, element);
@@ -545,14 +549,11 @@ abstract class ScheduledCell extends NamedCell implements Task {
         try {
             // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
             beforeBlocking();
-            if (isHolding() && asked.isDurable() && !(ask.message() instanceof RuntimeRequest)) {
-                turn().asks(asked.path());
-            }
+
             var wait = new AskWait(this, ask, false);
             beginWait(wait);
             LocalDeadlockDetector.checkBeforeSending(wait);
-            asked.deliver(ask);
-            return ask.await();
+            return ReadOnlyRule.ask(this, ask);
         } finally {
             endWait(previous);
             afterBlocking();

@@ -49,8 +49,13 @@ public final class DeferredEffects {
     }
 
     /** Whether the running handler has produced an effect that has not been released. */
-    boolean hasHeld() {
+    public boolean hasHeld() {
         return queue.hasCurrent(any -> true);
+    }
+
+    /** Whether one of those is a send or an ask. */
+    public boolean hasHeldMessages() {
+        return queue.hasCurrent(DeferredEffect::mayReleaseEarly);
     }
 
     public void hold(DeferredEffect effect) {
@@ -95,7 +100,7 @@ public final class DeferredEffects {
         crossThread.setBlocked(isChanged);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
-        hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
+        hasReleasedEarly |= hasHeldMessages();
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
     }
 

@@ -126,7 +126,7 @@ final class EffectQueue {
         for (int left = currentSize(); left > 0; left--) {
             var effect = Objects.requireNonNull(pollCurrent(), "effect");
             if (selected.test(effect)) {
-                effect.releaseOrRefuse();
+                effect.early().releaseOrRefuse();
             } else {
                 add(effect);
             }

@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,9 +37,15 @@ final class Intents implements DeferredEffect {
     /** Whether an action has been performed that only a restart can undo. */
     boolean isIrreversible;
 
-    /** The last durable actor that the handler has blocked on, with an ask that is not idempotent. */
+    /** Null unless a read-only message has left the turn. */
     @Nullable
-    String asked;
+    RepeatableTurn repeatable;
+
+    @Nullable
+    OnceAsks onceAsks;
+
+    /** Whether the turn has failed only because its message was read-only. */
+    boolean isRejected;
 
     /** Null unless the turn has pushed or popped a behavior. */
     @Nullable

@@ -316,6 +316,16 @@ public final class Persistence {
         }
     }
 
+    boolean hasChanges() {
+        var current = state.tracker();
+        return hasChangedParts() || current != null && current.hasChangedFields(actor.instance(), actor.behaviors());
+    }
+
+    boolean hasChangedParts() {
+        var current = state.tracker();
+        return current != null && current.hasChangedParts();
+    }
+
     boolean canRestoreFields() {
         var current = state.tracker();
         return current != null && current.hasBaselines();

@@ -172,13 +172,19 @@ final class StateWriter {
         announceWakeTime(state);
     }
 
-    /** Adds the changes of some other parts to a stored state, and leaves those of the running handler pending. */
+    /** Adds the changes of some other parts to the state, and leaves those of the running handler pending. */
     void writeAhead(StateTracker<Object> state, StateParts other) {
-        var payload = state.encodeChanges(other);
+        var payload = state.encodeChanges(other, !stored);
         reportFeature(payload);
-        snapshots.onChange(payload);
         var attached = Attachments.NONE.withWakeHeldUntil(state.parts().wakeHeldUntilMillis());
-        appender.append(Entry.Kind.CHANGE, payload, attached);
+        if (beginsWithSnapshot()) {
+            snapshots.count(Entry.Kind.SNAPSHOT, payload);
+            appender.replace(payload, null, attached, List.of());
+        } else {
+            snapshots.onChange(payload);
+            appender.append(Entry.Kind.CHANGE, payload, attached);
+        }
+        stored = true;
     }
 
     /** Replaces the state by its tombstone. */

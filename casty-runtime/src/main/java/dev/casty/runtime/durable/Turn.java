@@ -1,11 +1,14 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.AskException;
 import dev.casty.Behavior;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
@@ -105,11 +108,12 @@ public final class Turn {
     public Ending run(Input input) {
         boolean isHeld = isInTransaction();
         if (!isHeld) {
+            prepareIfMarked();
             effects().begin();
         }
         var ending = withRefusal(actor.invoke(input));
-        var asked = collected().asked;
         try {
+            ending = isHeld ? ending : checked(input, ending);
             end(input, ending);
         } catch (Throwable e) { // from a codec, or from a @SaveState, @LoadState or @View method
             ending = new Ending.Failed(e);
@@ -117,7 +121,7 @@ public final class Turn {
         }
         input.ended(actor, ending);
         if (ending instanceof Ending.Failed(var cause)) {
-            warnOfRepeatedAsk(input, asked);
+
             var failure = isHeld
                     ? new ActorFailure(cause, actor.current())
                     : new ActorFailure(cause, actor.current(), input.way().isRetried(), input.effectId());
@@ -161,6 +165,10 @@ public final class Turn {
     }
 
     private void complete(Input input, Ending ending) {
+        var asks = collected().onceAsks;
+        if (asks != null) {
+            asks.complete(input, ending);
+        }
         input.complete(actor, ending);
         if (!isInTransaction()) {
             commit();
@@ -175,17 +183,7 @@ public final class Turn {
                 && !isInTransaction()
                 && persistence.canRestoreFields()
                 && !collected().isIrreversible
-                && actor.skipsRestart(input.effectId());
-    }
-
-    /** A rollback doesn't take back what the handler has asked for. */
-    private void warnOfRepeatedAsk(Input input, @Nullable String asked) {
-        if (asked != null && input.way().isRetried() && actor.isDurable()) {
-            var text = actor.path() + " has failed while handling " + currentName() + " after it had asked " + asked
-                    + ", and each retry asks again. If that changes anything, use ctx.deliverTo(...), ctx.call(...) or"
-                    + " once(id)";
-            actor.events().warn(actor.actorType().actorClass(), text);
-        }
+                && (collected().isRejected || actor.skipsRestart(input.effectId()));
     }
 
     /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */
@@ -351,11 +349,6 @@ public final class Turn {
         intents().recordsRefusal = true;
     }
 
-    /** Notes that the running handler blocks on a durable actor, with an ask that is not idempotent. */
-    public void asks(String path) {
-        intents().asked = path;
-    }
-
     /** See {@link DeferredEffects#beforeBlocking}. */
     public void beforeBlocking() {
         if (effects().isHolding() && discardsEffects()) {
@@ -364,6 +357,64 @@ public final class Turn {
         }
         boolean mayReply = effects().isHolding() && actor.isDurable() && actor.owesRepliesFromMemory();
         effects().beforeBlocking(mayReply ? persistence.staleInstanceGuard().watch() : () -> false);
+    }
+
+    // ---- messages that leave before the commit; see ReadOnlyRule
+
+    public RepeatableTurn repeatable() {
+        var known = Objects.requireNonNullElseGet(collected().repeatable, () -> ReadOnlyRule.attemptOf(actor));
+        intents().repeatable = known;
+        return known;
+    }
+
+    public OnceAsks onceAsks() {
+        var known = Objects.requireNonNullElseGet(
+                collected().onceAsks, () -> new OnceAsks(actor, persistence, OnceAsks.scopeOf(actor.input())));
+        intents().onceAsks = known;
+        return known;
+    }
+
+    /** Makes the changes of a marked message distinguishable from earlier bookkeeping, and reversible. */
+    private void prepareIfMarked() {
+        var mark = actor.receivedMark();
+        if (mark != null && persistence.hasChangedParts()) {
+            commitCallbacks();
+        }
+        if (mark != null && mark.isStrict() && actor.isDurable()) {
+            persistence.keepBaselines(actor.instance());
+        }
+    }
+
+    /** Returns the handler's ending, or a failure if it has broken the rule as a sender or as a receiver. */
+    private Ending checked(Input input, Ending ending) {
+        boolean hasReturned = ending instanceof Ending.Returned;
+        var failure = input.way().isRetried() ? awaitReads(hasReturned) : hasReturned ? rejectedChange() : null;
+        if (input.way().isRetried() && policy() == Policy.V3 && OnceAsks.areStored(persistence, input)) {
+            onceAsks().attemptEnded(hasReturned && failure == null);
+        }
+        return failure == null ? ending : new Ending.Failed(failure);
+    }
+
+    /** See {@link ReadOnlyRule#awaitReads}. */
+    public @Nullable AskException awaitReads(boolean succeeds) {
+        var attempt = collected().repeatable;
+        return attempt == null ? null : ReadOnlyRule.awaitReads(actor, attempt, succeeds);
+    }
+
+    /** Returns the exception for a change by a read-only message or its callback, or null if the turn may be committed. */
+    public @Nullable AskException rejectedChange() {
+        var mark = ReadOnlyRule.restrictionOf(actor);
+        if (mark == null || !hasChanges()) {
+            return null;
+        }
+        var rejection = ReadOnlyRule.changed(actor, mark, actor.path() + " with " + currentName());
+        intents().isRejected = rejection != null;
+        return rejection;
+    }
+
+    /** Whether the handler, which must have returned, has changed the state or added a durable effect. */
+    public boolean hasChanges() {
+        return actor.isDurable() && (collected().deletes || collected().erasure != null || persistence.hasChanges());
     }
 
     // ---- committing

@@ -1,15 +1,15 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.spi.Restored;
 import java.util.List;
 
 /** The view of a durable actor that its {@link Turn} needs. Confined to the actor's thread. */
-public interface TurnHost extends PersistentActor, Receiver {
+public interface TurnHost extends PersistentActor, SendingActor {
     @Override
     String path();
 

@@ -22,7 +22,11 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.RemoteCaller;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.PathTarget;
@@ -250,5 +254,15 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public void warn(Class<?> source, String text) {
         environment.eventBus().warn(source, text);
+    }
+
+    @Override
+    public void reportOlderNode(RepeatableTurn turn, String node) {
+        ReadOnlyRule.reportOlderNode(environment.eventBus(), turn, node);
+    }
+
+    @Override
+    public Object marked(Object content, ActorEndpoint receiver, OriginMark mark) {
+        return ObservedMessage.marked(content, receiver, mark, environment.clock());
     }
 }

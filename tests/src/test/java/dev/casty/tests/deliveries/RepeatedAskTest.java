@@ -50,15 +50,20 @@ class RepeatedAskTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anAskThatEachRetryRepeatsIsLogged(boolean isOnce) {
+    void anAskThatEachRetryRepeatsIsReportedOnce(boolean isOnce) {
         try (var log = new CapturedLog()) {
             Simulation.run(1, new MemoryJournal(), sim -> {
                 RepeaterRef.of(sim.system(), 1).ask(new Repeater.Begin(isOnce));
                 sim.advance(Duration.ofMinutes(1));
+
+                assertThat(sim.system().health().reasons())
+                        .filteredOn(each -> each.text().contains("before its own commit"))
+                        .hasSize(isOnce ? 0 : 1);
             });
 
-            assertThat(log.lines().stream().anyMatch(each -> each.contains("each retry asks again")))
-                    .isEqualTo(!isOnce);
+            assertThat(log.lines())
+                    .filteredOn(each -> each.contains("before its own commit"))
+                    .hasSize(isOnce ? 0 : 1);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
@@ -17,12 +18,15 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.time.Clock;
 import dev.casty.spi.ActorType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -40,6 +44,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect, Input {
     private static final int DEFERRED = 1;
     private static final int STASHED = 2;
+
+    /** The outcome goes to the turn in the ask's mark too. Set before the ask is sent. */
+    private static final int STRICT = 4;
+
     private static final VarHandle OUTCOME;
 
     static {
@@ -70,7 +78,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     protected interface Listener {}
 
     /** The message, or an {@link ObservedMessage} that wraps it. A separate field would make every ask larger. */
-    private final Object content;
+    private Object content;
 
     private final ActorEndpoint asked;
     private volatile @Nullable Object outcome;
@@ -104,6 +112,42 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     @Override
     public final @Nullable ObservedMessage observed() {
         return content instanceof ObservedMessage observed ? observed : null;
+    }
+
+    @Override
+    public final @Nullable OriginMark origin() {
+        return ObservedMessage.markOf(content);
+    }
+
+    /** Marks an ask that has not been sent yet. A strict turn waits for it if the receiver is durable. */
+    public final void mark(OriginMark mark, Clock clock) {
+        content = ObservedMessage.marked(content, asked, mark, clock);
+        if (mark.isStrict()) {
+            setFlag(STRICT);
+            if (asked.isDurable()) {
+                mark.turn().sent();
+            }
+        }
+    }
+
+    private void notifyOrigin() {
+        var mark = (flags & STRICT) == 0 ? null : origin();
+        if (mark == null) {
+            return;
+        }
+        var failure = hasCallerGivenUp() ? null : failure();
+        var violation = failure == null ? null : violationIn(failure, mark.turn());
+        if (violation != null) {
+            mark.turn().reject(violation);
+        }
+        if (asked.isDurable()) {
+            mark.turn().answered();
+        }
+    }
+
+    /** Returns why the failure of this read-only ask fails its turn too, or null. */
+    protected @Nullable String violationIn(AskException failure, RepeatableTurn turn) {
+        return OutcomeCodec.decodeViolation(failure);
     }
 
     @Override
@@ -260,6 +304,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
                 return false;
             }
             if (OUTCOME.compareAndSet(this, before, result)) {
+                notifyOrigin();
                 onOutcome((Listener) before);
                 return true;
             }
@@ -274,6 +319,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
                 return false;
             }
             if (OUTCOME.compareAndSet(this, before, Abandoned.INSTANCE)) {
+                notifyOrigin();
                 return true;
             }
         }

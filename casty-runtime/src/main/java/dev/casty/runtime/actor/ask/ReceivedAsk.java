@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskException;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.RemoteCaller;
@@ -47,6 +48,16 @@ public final class ReceivedAsk extends Ask {
     }
 
     private void sendOutcome() {
+        var mark = origin();
+        if (mark != null && mark.turn().whenAnswered(() -> asker.execute(this::sendOutcome))) {
+            return;
+        }
+        var violation =
+                mark == null || mark.turn().tryToSucceed() ? null : mark.turn().violation();
+        if (violation != null) {
+            asker.sendFailure(OutcomeCodec.encodeViolation(violation));
+            return;
+        }
         try {
             var reply = result();
             asker.sendReply(this, reply);

@@ -14,6 +14,7 @@ import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.time.ExponentialBackoff;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,16 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
     private boolean mayHaveBeenProcessed;
 
+    /** How long ago an earlier attempt of the calling handler made this request, or 0. */
+    private long ageMillis;
+
+    private @Nullable OriginMark mark;
+
+    /** A separate object, so that remembering it doesn't keep the message in memory. */
+    private final AtomicBoolean hasHadNoEffect = new AtomicBoolean();
+
+    private volatile boolean hasSucceeded;
+
     public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Request request, Duration timeout) {
         this.system = system;
         this.receiver = receiver;
@@ -66,8 +78,32 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         attempt();
     }
 
-    ActorEndpoint receiver() {
+    public ActorEndpoint receiver() {
         return receiver;
+    }
+
+    /** Returns the id, or null for a number of an ordered source, which never expires. */
+    public @Nullable String id() {
+        return tag.kind() == RequestTag.Kind.ID ? tag.name() : null;
+    }
+
+    /** Makes the request fail if its id may have been forgotten within this time. Must precede the first attempt. */
+    public void setAge(long millis) {
+        ageMillis = millis;
+    }
+
+    /** Has the receiver store whether the request changes it. Must precede the first attempt. */
+    public void mark(OriginMark origin) {
+        mark = origin;
+    }
+
+    /** Returns a test of whether the request has been refused, or has failed in a way that rules out a change. */
+    public BooleanSupplier hasHadNoEffect() {
+        return hasHadNoEffect::get;
+    }
+
+    public boolean hasSucceeded() {
+        return hasSucceeded;
     }
 
     /** Whether the receiver has handled the request, and will reply later. */
@@ -91,10 +127,13 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         }
         var content = ObservedMessage.followUp(ask().observed(), receiver, ask().message());
         // The timeout bounds the age of the earlier attempts, so the receiver can tell whether it would remember them.
-        var sent = mayHaveBeenProcessed && tag.kind() == RequestTag.Kind.ID
-                ? new RequestTag(tag.kind(), tag.name(), timeoutMillis)
+        var sent = (mayHaveBeenProcessed || ageMillis > 0) && tag.kind() == RequestTag.Kind.ID
+                ? new RequestTag(tag.kind(), tag.name(), ageMillis + timeoutMillis)
                 : tag;
         var attempt = new RequestAttempt(content, receiver, sent, system.eventBus(), this);
+        if (mark != null) {
+            attempt.mark(mark, system.clock());
+        }
         latest = attempt;
         try {
             receiver.deliver(attempt);
@@ -113,6 +152,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         if (failure instanceof AskException why) {
             failed(why);
         } else if (!(reply instanceof RequestStatus status)) {
+            hasSucceeded = true;
             ask().complete(reply); // a late reply is not lost, because the receiver has stored it
         } else if (status.kind() == RequestStatus.Kind.PENDING) {
             mayHaveBeenProcessed = true;
@@ -135,6 +175,11 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
                     + failure.getMessage();
             ask().fail(() -> new ActorFailedException(text, failure));
         } else {
+            hasHadNoEffect.set(!failure.mayHaveBeenProcessed()
+                    || !mayHaveBeenProcessed
+                            && failure instanceof ActorFailedException
+                            && !isTemporary(failure)
+                            && !(failure.getCause() instanceof CodecException));
             // Normalizing runs the application's codecs, so it is left to the caller's thread.
             ask().fail(() -> system.normalizeFailure(receiver, failure));
         }

@@ -19,6 +19,9 @@ public record CallSignal(Kind kind, long sequence, long number) {
 
     public static final Codec<CallSignal> CODEC = new SignalCodec();
 
+    /** Is sent under the id of a {@code once} request, which is never handled afterward. The answer is true if it has changed the actor. */
+    public static final CallSignal FENCE = new CallSignal(Kind.FENCE, 0, 0);
+
     /** The ordinals are sent between nodes. */
     public enum Kind {
         /** Tells the caller to fetch a deferred reply. The answer is true if the caller has committed an outcome. */
@@ -26,7 +29,9 @@ public record CallSignal(Kind kind, long sequence, long number) {
         /** Tells the receiver that the caller has committed the outcome of this call. */
         RELEASE,
         /** Like {@link #RELEASE}, for all calls up to this one that were answered at once. */
-        RELEASE_UP_TO
+        RELEASE_UP_TO,
+        /** See {@link CallSignal#FENCE}. */
+        FENCE
     }
 
     /** Returns the call's delivery id. */

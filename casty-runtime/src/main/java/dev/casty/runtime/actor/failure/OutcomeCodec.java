@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public final class OutcomeCodec {
     private static final String GIVEN_UP = "the sender has given up the delivery ";
     private static final String UNRELEASED_REPLIES = "too many replies that their callers have yet to release";
     private static final String REFUSED = "the actor refused the message: ";
+
+    private static final String REJECTED_CHANGE = "a retry could repeat a change: ";
+
+    /** Follows the name of a saga that has no state. */
+    public static final String NOT_STARTED = " has not been started, or has been deleted after its end";
 
     private OutcomeCodec() {}
 
@@ -93,6 +99,18 @@ public final class OutcomeCodec {
         return message.startsWith(REFUSED) ? "the actor refused with " + message.substring(REFUSED.length()) : message;
     }
 
+    // ---- changes by read-only messages
+
+    public static ActorFailedException encodeViolation(String violation) {
+        return new ActorFailedException(REJECTED_CHANGE + violation, new IllegalStateException(violation));
+    }
+
+    /** Returns the violation that a failure stands for, or null. */
+    public static @Nullable String decodeViolation(@Nullable Throwable failure) {
+        var text = failure instanceof ActorFailedException ? String.valueOf(failure.getMessage()) : "";
+        return text.startsWith(REJECTED_CHANGE) ? text.substring(REJECTED_CHANGE.length()) : null;
+    }
+
     // ---- stored reasons
 
     /** Returns why a saga waits for an operator, or an empty string if it doesn't. */
@@ -106,5 +124,10 @@ public final class OutcomeCodec {
 
     public static boolean isAbandoned(String reason) {
         return reason.equals(ABANDONED);
+    }
+
+    /** Whether a call has asked for the result of a saga that has no state, and so may have completed long ago. */
+    public static boolean isExpiredResult(Object call, String reason) {
+        return call instanceof GetResult && reason.endsWith(NOT_STARTED);
     }
 }

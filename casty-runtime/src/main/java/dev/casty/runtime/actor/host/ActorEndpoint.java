@@ -1,5 +1,6 @@
 package dev.casty.runtime.actor.host;
 
+import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import dev.casty.telemetry.ActorInfo;
 import java.util.function.BooleanSupplier;
@@ -34,6 +35,11 @@ public interface ActorEndpoint extends ActorInfo {
     /** Whether this actor is known to be durable. */
     default boolean isDurable() {
         return false;
+    }
+
+    /** Returns the actor's type, or null if this address doesn't know it. */
+    default @Nullable ActorType<?, ?> knownType() {
+        return null;
     }
 
     /** Returns the path, qualified by the node if the path alone does not identify the actor. */

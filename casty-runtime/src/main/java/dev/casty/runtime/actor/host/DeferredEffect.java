@@ -59,6 +59,11 @@ public interface DeferredEffect {
         return false;
     }
 
+    /** Returns the effect to release in this one's place if that happens before the commit. */
+    default DeferredEffect early() {
+        return this;
+    }
+
     /** Whether the effect does nothing but notify a waiting caller. */
     default boolean isReply() {
         return false;

@@ -8,6 +8,8 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.system.HostedLocalSystem;
@@ -172,4 +174,10 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Logs a warning, under a rate limit that applies to each source. */
     void warn(Class<?> source, String text);
+
+    /** Reports that a read-only message goes to a node that can't enforce that. */
+    void reportOlderNode(RepeatableTurn turn, String node);
+
+    /** Returns a message from another node, or its wrapper, with its mark. */
+    Object marked(Object content, ActorEndpoint receiver, OriginMark mark);
 }

@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.host;
 import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.origin.OriginMark;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,11 @@ public interface PendingAsk extends ReplyTo<Object> {
     /** Returns the headers, such as the trace context, that accompany the message to another node. */
     default Map<String, String> headers() {
         return Map.of();
+    }
+
+    /** Returns null unless the ask stems from a repeatable turn. */
+    default @Nullable OriginMark origin() {
+        return null;
     }
 
     /** Returns the actor that has asked another node without blocking, and so may get the reply as a message. */

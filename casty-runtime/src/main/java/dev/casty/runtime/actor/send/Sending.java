@@ -50,7 +50,8 @@ public final class Sending {
         return observed;
     }
 
-    private static void send(ActorEndpoint asked, Object element) {
+    private static void send(ActorEndpoint asked, Object unmarked) {
+        var element = ReadOnlyRule.beforeSend(asked, unmarked);
         var holder = EffectHolder.current();
         if (holder == null) {
             asked.deliver(element);
@@ -167,7 +168,14 @@ public final class Sending {
 
         @Override
         public boolean mayReleaseEarly() {
-            return true;
+            return !ReadOnlyRule.awaitsCommit(receiver);
+        }
+
+        @Override
+        public DeferredEffect early() {
+            return DeferredEffect.of(
+                    () -> new HeldSend(receiver, ReadOnlyRule.beforeEarlyRelease(receiver, element)).releaseOrRefuse(),
+                    this::refuse);
         }
     }
 }

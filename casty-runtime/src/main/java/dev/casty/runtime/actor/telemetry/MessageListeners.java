@@ -26,6 +26,10 @@ public final class MessageListeners {
         this.sampler = sampler;
     }
 
+    static MessageListeners none(Clock clock) {
+        return new MessageListeners(new MessageListener[0], clock, new ListenerErrorLog(), null);
+    }
+
     long nanoTime() {
         return clock.nanoTime();
     }

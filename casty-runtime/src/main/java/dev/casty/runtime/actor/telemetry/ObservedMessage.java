@@ -1,7 +1,9 @@
 package dev.casty.runtime.actor.telemetry;
 
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Map;
@@ -9,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wrapper that carries a message together with its timestamps and listener contexts, such as a trace span. It
+ * A wrapper that carries a message together with its timestamps and listener contexts, such as a trace span, and its {@link OriginMark}. It
  * replaces a plain message in the mailbox; an ask, a timer or a continuation holds it inside.
  *
  * <p>It is confined to the thread that has the message. The exception is the caller of an ask, which may get its reply
@@ -30,6 +32,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     private @Nullable Object context;
     private @Nullable Object reply;
     private @Nullable Object lastRun;
+    private @Nullable OriginMark mark;
 
     ObservedMessage(MessageListeners listeners, Kind kind, ActorInfo receiver, Object message) {
         this.listeners = listeners;
@@ -61,6 +64,19 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     /** Returns the headers that accompany an element to another node. */
     public static Map<String, String> headersOf(Object element) {
         return element instanceof ObservedMessage observed ? observed.listeners.headers(observed.context) : Map.of();
+    }
+
+    /** Returns a message or its wrapper with a mark. */
+    public static ObservedMessage marked(Object element, ActorInfo receiver, OriginMark mark, Clock clock) {
+        var wrapper = element instanceof ObservedMessage observed
+                ? observed
+                : new ObservedMessage(MessageListeners.none(clock), Kind.MESSAGE, receiver, element);
+        wrapper.mark = mark;
+        return wrapper;
+    }
+
+    public static @Nullable OriginMark markOf(@Nullable Object element) {
+        return element instanceof ObservedMessage observed ? observed.mark : null;
     }
 
     /** Returns the time at which the message was enqueued. */

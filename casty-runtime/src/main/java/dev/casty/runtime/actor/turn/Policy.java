@@ -5,11 +5,22 @@ import dev.casty.spi.ActorType;
 /** The rules that depend on the version of the defaults with which a class was compiled; see {@code docs/reference/defaults.md}. */
 public enum Policy {
     V1,
-    V2;
+    V2,
+    V3;
 
-    /** The defaults concern only durable actors. */
+    /** Except for {@link #isStrict}, the defaults concern only durable actors. */
     public static Policy of(ActorType<?, ?> type) {
-        return type.hasLosslessDefaults() ? V2 : V1;
+        return !type.hasLosslessDefaults() ? V1 : isStrict(type) ? V3 : V2;
+    }
+
+    /** Whether a repeatable turn may change other actors only exactly once. Otherwise a violation is only reported. */
+    public static boolean isStrict(ActorType<?, ?> type) {
+        return type.defaults() >= 3;
+    }
+
+    /** Whether a saga waits, for a call or for an operator, where it would otherwise guess and report that. */
+    public boolean waitsInDoubt() {
+        return this == V3;
     }
 
     /** Whether a refusal without an exception, such as {@code ctx.refuse}, rolls its handler back too. */

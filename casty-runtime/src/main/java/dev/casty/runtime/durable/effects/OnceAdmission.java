@@ -2,11 +2,13 @@ package dev.casty.runtime.durable.effects;
 
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.SkippedNumbers;
@@ -71,11 +73,11 @@ final class OnceAdmission {
                     request,
                     "an earlier attempt may have been handled, and its id may have been evicted since;"
                             + " increase the count of @RequestRetention");
-        } else if (known == null && isId && expiry.mayHaveExpired(request)) {
+        } else if (known == null && isId && expiry.mayHaveExpired(request.tag, request.ask)) {
             receiver.replyWithNone(
                     request,
-                    "an earlier attempt may have been handled, and its id may have expired since;"
-                            + " make the time of @RequestRetention longer than the ask's timeout");
+                    "an earlier attempt may have been handled, and its id may have expired since; make the time of"
+                            + " @RequestRetention longer than the ask's timeout and the retries of the asking handler");
         } else if (known == null && isId && expiry.isFullOfIds()) {
             receiver.rejectAsFull(
                     request.ask,
@@ -106,6 +108,38 @@ final class OnceAdmission {
             receiver.repeat(request, known);
         }
         return false;
+    }
+
+    /** Answers a {@link CallSignal#FENCE}. An unused id gets an entry that conflicts with every message. */
+    void fence(RequestAttempt attempt) {
+        var tag = attempt.tag();
+        Request known;
+        try {
+            known = find(attempt);
+        } catch (JournalException | IllegalStateException e) {
+            receiver.fail(attempt, "can't look up the id of", e);
+            return;
+        }
+        if (known != null || receiver.ids.isRecent(tag.name())) {
+            activation.whenDurable(
+                    attempt.replyEffect(hasChanged(known == null ? StoredReply.PENDING : known.reply())));
+        } else if (expiry.mayHaveEvicted(tag.number()) || expiry.mayHaveExpired(tag, attempt)) {
+            activation.whenDurable(attempt.replyEffect(hasChanged(StoredReply.none(""))));
+        } else {
+            receiver.store(Request.ofId(
+                    tag.name(), expiry.retentionEndMillis(), Fingerprint.ofType(""), StoredReply.UNCHANGED));
+            expiry.schedule();
+            activation.writeRefusal(attempt.replyEffect(false));
+        }
+    }
+
+    private Object hasChanged(StoredReply reply) {
+        return switch (reply.state()) {
+            case DONE -> !reply.reason().equals(StoredReply.UNCHANGED.reason());
+            case REFUSED -> false;
+            case PENDING -> RequestStatus.PENDING;
+            case NO_REPLY -> receiver.noReply(CallSignal.FENCE, "the outcome of the request is no longer stored");
+        };
     }
 
     /** Answers a number below the mark of its source. */

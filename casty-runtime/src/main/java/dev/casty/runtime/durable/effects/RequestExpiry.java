@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
@@ -123,11 +124,11 @@ final class RequestExpiry {
     }
 
     /** Whether the ref has been retrying for about as long as an id is kept. */
-    boolean mayHaveExpired(RequestMessage retry) {
+    boolean mayHaveExpired(RequestTag tag, Ask retry) {
         long retentionMillis = activation.type().requestRetention().toMillis();
-        long ageMillis = retry.tag.number() - TimeUnit.NANOSECONDS.toMillis(retry.ask.nanosLeft());
+        long ageMillis = tag.number() - TimeUnit.NANOSECONDS.toMillis(retry.nanosLeft());
         // The age of a remote attempt excludes its time in transit, hence the margin.
-        return retry.tag.number() >= retentionMillis && ageMillis >= retentionMillis / 2;
+        return tag.number() >= retentionMillis && ageMillis >= retentionMillis / 2;
     }
 
     /** Returns the expiry time of a request that is being handled. */

@@ -250,6 +250,12 @@ public final class RequestMessage extends ReceivedEffect {
         } else {
             long number = isCall() ? RequestTable.IMMEDIATE : tag.sourceNumber();
             var reply = given.encode(isCall(), fingerprint(), activation);
+            if (ask.origin() != null
+                    && reply.state() == StoredReply.State.DONE
+                    && !activation.turn.hasChanges()
+                    && !activation.persistence.effects().hasHeld()) {
+                reply = reply.withReason(StoredReply.UNCHANGED.reason());
+            }
             stored = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
         }
         receiver.handled(this, stored, given);

@@ -119,6 +119,10 @@ final class RequestReceiver {
     /** Returns the message to handle, or null if the attempt needs no handler. */
     @Nullable
     RequestMessage receive(Ask ask) {
+        if (ask instanceof RequestAttempt attempt && ask.message() instanceof CallSignal) {
+            once.fence(attempt);
+            return null;
+        }
         RequestMessage request;
         try {
             request = describe(ask);

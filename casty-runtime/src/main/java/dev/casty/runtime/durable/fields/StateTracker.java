@@ -165,6 +165,17 @@ public final class StateTracker<A> {
         return detector.changes(actor, stack, pending, ignoresReceipts);
     }
 
+    /** Whether a field or the behavior stack differs from the baseline, which stays. */
+    public boolean hasChangedFields(A actor, List<Behavior> stack) {
+        return state.fields.stream().anyMatch(each -> each.change(actor) != null)
+                || state.encodeIfChanged(stack) != null;
+    }
+
+    public boolean hasChangedParts() {
+        var changes = state.parts == null ? null : state.parts.changes(state.encoder);
+        return changes != null && changes.needsEntry();
+    }
+
     /** Re-encodes the last handler's changes as a separate entry, after coalescing has failed. */
     public ChangeEntry withoutPending(ChangeEntry coalesced) {
         var own = coalesced.own();
@@ -182,10 +193,10 @@ public final class StateTracker<A> {
     }
 
     /** Returns an entry with the changes of some other parts, and with the wake time of this state. */
-    public byte[] encodeChanges(StateParts other) {
+    public byte[] encodeChanges(StateParts other, boolean hasType) {
         var changes = Objects.requireNonNull(other.changes(state.encoder), "changes");
         return state.encodeParts(
-                false, new PartChanges(changes.values(), parts().wakeMillis(), true, changes.marker()));
+                hasType, new PartChanges(changes.values(), parts().wakeMillis(), true, changes.marker()));
     }
 
     /** Prepares for {@link #rollBack}. The instance must have no undetected changes. */

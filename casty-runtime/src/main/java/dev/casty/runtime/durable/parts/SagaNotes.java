@@ -22,6 +22,7 @@ public record SagaNotes(StateParts parts) {
     private static final String UNSAFE = PREFIX + ":unsafe";
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
+    private static final String OUTSIDE_EFFECT = PREFIX + ":outside";
     private static final String DOUBTED_CALL = PREFIX + ":doubted:";
     private static final String RECEIVED = PREFIX + ":received:";
     private static final String HELD = PREFIX + ":held:";
@@ -132,6 +133,19 @@ public record SagaNotes(StateParts parts) {
     /** A call is decisive if the {@code @Start} or an {@code @Await} method has made it, so that its failure counts. */
     public void addOutsideCall(String id, boolean isDecisive) {
         set(OUTSIDE_CALL + id, isDecisive ? StoredReply.refused("") : StoredReply.none(""));
+    }
+
+    public boolean hasDecisiveCalls() {
+        return withPrefix(OUTSIDE_CALL).stream().anyMatch(each -> each.reply().state() == StoredReply.State.REFUSED);
+    }
+
+    /** Records that the saga may have changed an actor outside of its steps. */
+    public void setOutsideEffect() {
+        set(OUTSIDE_EFFECT, StoredReply.none(""));
+    }
+
+    public boolean hasOutsideEffect() {
+        return get(OUTSIDE_EFFECT) != null;
     }
 
     /** Forgets a call, and returns whether it was decisive. */

@@ -40,6 +40,9 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
 
+    /** Its reason marks a reply whose handler has changed nothing. Earlier releases ignore the reason of a reply. */
+    public static final StoredReply UNCHANGED = ACKNOWLEDGED.withReason("=");
+
     /** Takes the place of the signature for a declared refusal. Earlier releases ignore an exception's signature. */
     private static final String DECLARED = "!";
 

@@ -6,6 +6,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.TransactionObserver;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -288,6 +289,7 @@ final class Coordinator implements TransactionTarget {
                     "the transaction was aborted, because the handler that runs it may be repeated: use once(id), with"
                         + " ctx.deliveryId(), ctx.requestId(), ctx.reminderTime() or the event's position in the id");
         }
+        ReadOnlyRule.beforeTransactionCommits(attempt.hasId());
     }
 
     private boolean isCallerOutdated(long generation) {

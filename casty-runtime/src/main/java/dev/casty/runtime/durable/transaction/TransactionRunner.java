@@ -4,7 +4,9 @@ import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.send.TransactionBlock;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.time.ExponentialBackoff;
@@ -63,15 +65,15 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             caller.afterBlocking();
         }
         var observer = caller == null ? null : caller.transactionObserver();
-        long ageMillis = observer == null ? 0 : observer.beforeTransaction(id);
-        return transactions.observe(() -> new Attempts(observer, ageMillis).run(block));
+        var attempts = new Attempts(observer);
+        return transactions.observe(() -> attempts.run(block));
     }
 
     /** One call of the block, with its retries. */
     private final class Attempts {
         private final Waits waits = transactions.holds().waits;
         private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
-        private final long deadlineNanos = waits.nanoTime() + nanos;
+        private final long deadlineNanos;
         private final @Nullable TransactionObserver observer;
 
         /** How long before this call the transaction may have been committed, or 0. */
@@ -79,9 +81,18 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
         private Outcome outcome = Outcome.ABORTED;
 
-        Attempts(@Nullable TransactionObserver observer, long ageMillis) {
+        Attempts(@Nullable TransactionObserver observer) {
             this.observer = observer;
-            this.ageMillis = ageMillis;
+            ageMillis = observer == null ? ageInHandler() : observer.beforeTransaction(id);
+            deadlineNanos = waits.nanoTime() + nanos;
+        }
+
+        private long ageInHandler() {
+            return !id.isEmpty()
+                            && Runner.currentTask() instanceof SendingActor actor
+                            && actor.input().way().isRetried()
+                    ? actor.beforeTransaction(id, () -> outcome == Outcome.ABORTED || outcome == Outcome.REFUSED)
+                    : 0;
         }
 
         <T extends @Nullable Object> T run(Function<Transaction, T> block) {

@@ -72,6 +72,7 @@ public final class SystemEffects {
     private volatile @Nullable Instant heldTooLongSince;
     private volatile Runnable logListener = () -> {};
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
+    private final RequestAges requestAges = new RequestAges();
 
     public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
         processId = platform.clock().wallMillis() * 31 + platform.clock().nanoTime();
@@ -167,6 +168,10 @@ public final class SystemEffects {
 
     public RetentionClock retentionClock() {
         return retentionClock;
+    }
+
+    public RequestAges requestAges() {
+        return requestAges;
     }
 
     public ClockCorrectionWatch clockWatch() {

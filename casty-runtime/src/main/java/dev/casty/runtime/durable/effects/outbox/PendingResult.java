@@ -4,6 +4,7 @@ import dev.casty.Result;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.context.InboxItem;
@@ -69,11 +70,14 @@ final class PendingResult extends InboxItem {
         boolean isWithdrawn = outcome.state() == StoredReply.State.NO_REPLY
                 && call.needsCertainty()
                 && OutcomeCodec.isWithdrawn(outcome.reason());
+        boolean hasExpired = activation.isSaga()
+                && Policy.of(activation.type()).waitsInDoubt()
+                && OutcomeCodec.isExpiredResult(sent, outcome.reason());
         Result<?> result = switch (outcome.state()) {
             case DONE ->
                 new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.surroundings()));
             case REFUSED ->
-                new SagaNotes(activation.parts).isDoubted(call.id)
+                hasExpired || new SagaNotes(activation.parts).isDoubted(call.id)
                         ? new Result.Unknown<>()
                         : new Result.Refused<>(outcome.reason());
             case PENDING, NO_REPLY ->

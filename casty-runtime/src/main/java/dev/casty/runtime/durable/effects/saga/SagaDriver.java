@@ -79,6 +79,10 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     void start() throws Exception {
+        plan.undeclaredStep()
+                .ifPresent(step -> SagaHazard.UNDECLARED_STEP.report(
+                        session.activation,
+                        "can fail after its step " + step + ", which doesn't declare whether it can be undone"));
         machine = new SagaMachine(plan, SagaState.NEW);
         perform(machine.start(), true);
     }
@@ -159,7 +163,9 @@ final class SagaDriver<R extends @Nullable Object> {
         Object time = null;
         while (next == Next.DECIDE) {
             saveProgress(context.clock().instant());
-            if (defersConditions) {
+            if (awaitsStart()) {
+                break;
+            } else if (defersConditions) {
                 trigger(new Resume());
                 break;
             }
@@ -191,6 +197,13 @@ final class SagaDriver<R extends @Nullable Object> {
         }
     }
 
+    private boolean awaitsStart() {
+        return session.waitsInDoubt()
+                && context.openCalls() > 0
+                && state().completed().isEmpty()
+                && session.notes.hasDecisiveCalls();
+    }
+
     private void store(SagaState state) {
         session.notes.setLedger(SagaLedger.write(state, progress()));
         session.notes.setUnsafeToIgnore(SagaLedger.isUnsafeToIgnore(state, plan));
@@ -198,6 +211,9 @@ final class SagaDriver<R extends @Nullable Object> {
 
     private void leaveStep() {
         context.cancelReminder(SagaNotes.REMINDER);
+        if (!state().step().equals(status().step())) {
+            new StepRequests(session.activation, status().step()).clear();
+        }
         if (state().reason().isEmpty()) {
             session.notes.setRefusal(null);
         }
@@ -326,8 +342,17 @@ final class SagaDriver<R extends @Nullable Object> {
             session.deadLetters.keep(early, "the saga has ended without running the step " + step);
             setEarly(step, null);
         }
+        reportOutsideEffect();
         session.notes.ended();
         remind(session.activation.type().requestRetention(), DELETION);
         results.replyToWaiters();
+    }
+
+    void reportOutsideEffect() {
+        if (status().phase() == SagaStatus.Phase.UNDONE && session.notes.hasOutsideEffect()) {
+            SagaHazard.OUTSIDE_OF_STEPS.report(
+                    session.activation,
+                    "is undone, but a message that it sent outside of its steps may have taken effect");
+        }
     }
 }

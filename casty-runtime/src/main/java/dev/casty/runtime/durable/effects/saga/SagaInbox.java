@@ -1,9 +1,11 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.SystemEvent;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.saga.StepRefusedException;
@@ -23,7 +25,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
     // ---- before the start
 
     NoSuchElementException notStarted() {
-        return new NoSuchElementException(methods.name() + " has not been started, or has been deleted after its end");
+        return new NoSuchElementException(methods.name() + OutcomeCodec.NOT_STARTED);
     }
 
     /** Refuses a request in such a way that it can be repeated after the start. */
@@ -90,6 +92,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
     private boolean mayReach(String step) {
         var state = driver.state();
         return state.phase() == Phase.RUNNING
+                && !(state.stage() == Stage.CALLING && state.step().equals(step))
                 && (state.reason().isEmpty() || driver.machine().isAtFinalStep())
                 && driver.plan.indexOf(step) >= driver.plan.indexOf(state.step());
     }
@@ -157,7 +160,12 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
         }
         forget(step.name());
         session.notes.setReceived(step.name(), encode(message).encodedMessage());
-        driver.interrupt(driver.machine().received(returned.failure()));
+        if (refusal == null && returned.calls() > 0 && session.waitsInDoubt()) {
+            methods.context().cancelReminder(SagaNotes.REMINDER);
+            driver.interrupt(driver.machine().receivedWithCalls());
+        } else {
+            driver.interrupt(driver.machine().received(returned.failure()));
+        }
         return null;
     }
 

@@ -304,7 +304,9 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     }
 
     private void report(SagaState state) throws Exception {
-        boolean lackedUndo = state.work().isUndo() && state.work().calls() == 0;
+        boolean lackedUndo = state.work().isUndo()
+                && state.work().calls() == 0
+                && !state.work().hasUnknownCall();
         if (state.stage() == Stage.BLOCKED && lackedUndo && driver.plan.hasUndo(state.step())) {
             driver.interrupt(driver.machine().retry());
         } else if (state.stage() == Stage.BLOCKED) {

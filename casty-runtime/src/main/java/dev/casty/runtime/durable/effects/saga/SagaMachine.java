@@ -267,6 +267,22 @@ final class SagaMachine {
         work = work.isUndo() ? work : work.withCalls(0, true).failed(failure);
     }
 
+    /** A call of the start was not done, and no step has begun. */
+    Next startFailed(String failure) {
+        fail("the start " + failure);
+        return undoNext();
+    }
+
+    /** The current step or its undo method has failed in a way that makes either direction a guess. */
+    Next inDoubt(String doubt) {
+        var effect = work.effect() == Effect.NONE ? Effect.UNCERTAIN : work.effect();
+        var failure = work.failure().isEmpty() ? doubt : work.failure() + ", and " + doubt;
+        boolean mayHaveEffect = work.isUndo() || work.hasUnknownCall();
+        work = new Work(
+                work.isUndo(), effect, work.hasFailedAttempt(), work.calls(), mayHaveEffect, failure, work.givenUp());
+        return block();
+    }
+
     boolean hasFailed() {
         return !work.failure().isEmpty() || !work.givenUp().isEmpty();
     }
@@ -308,6 +324,11 @@ final class SagaMachine {
         }
         work = work.failed(failure);
         return block();
+    }
+
+    /** Like {@link #received}, for a method whose calls decide whether the step succeeds. */
+    Next receivedWithCalls() {
+        return moveTo(phase, step, Stage.CALLING, Work.NONE, Next.NOTHING);
     }
 
     Next timedOut() {

@@ -90,7 +90,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         refusals.divertTo(refusal::set);
         session.enter(scope);
         try {
-            body.run();
+            run(body);
             return new Returned(
                     session.leave(),
                     refusal.get(),
@@ -107,6 +107,25 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         } finally {
             session.leave();
             refusals.divertTo(null);
+        }
+    }
+
+    /** A rejected change fails the method however it has ended, before the saga acts on that. */
+    private void run(Body body) throws Exception {
+        try {
+            body.run();
+            if (session.guard != null) {
+                session.guard.finish();
+            }
+        } finally {
+            requireOnlyReads();
+        }
+    }
+
+    private void requireOnlyReads() {
+        var rejection = session.activation.turn.awaitReads(false);
+        if (rejection != null) {
+            throw rejection;
         }
     }
 

@@ -76,6 +76,21 @@ record SagaPlan(String saga, List<SagaStep> steps) {
                 .findFirst();
     }
 
+    /** Returns a step before the point of no return that has no undo method, although the saga can fail after it. */
+    Optional<String> undeclaredStep() {
+        String undeclared = null;
+        for (var each : steps) {
+            boolean isStep = each.kind() == SagaStep.Kind.STEP;
+            if (each.isRetired()) {
+                continue;
+            } else if (each.isPointOfNoReturn() || undeclared != null && !(isStep && each.isOptional())) {
+                return Optional.ofNullable(undeclared);
+            }
+            undeclared = isStep && each.undo() == null ? each.name() : undeclared;
+        }
+        return Optional.empty();
+    }
+
     // ---- retired steps and their replacements
 
     /** Whether a saga that reaches a step runs it, provided that its condition holds. */

@@ -1,15 +1,17 @@
 package dev.casty.runtime.durable.effects.saga;
 
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaStep;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,13 @@ public final class SagaSession {
     /** The step of which this activation has begun an attempt. */
     String attempted = "";
 
-    /** The step that is being undone although its own calls and deliveries have had no effect, or null. */
+    /** Observes the running attempt of a step, or is null. */
     @Nullable
-    SagaStep uncommitted;
+    StepRequests requests;
 
-    /** Whether the step that is being undone has run a transaction which is not known to be committed. */
-    boolean lacksTransaction;
+    /** Guards the running undo method or one that gets its results, or is null. */
+    @Nullable
+    UndoGuard guard;
 
     /** Whether the current step is undone or final, so that the saga relies on its deliveries. */
     boolean reliesOnStep;
@@ -83,14 +86,51 @@ public final class SagaSession {
         scope = Scope.OUTSIDE;
         isInMethod = false;
         transaction = null;
+        requests = null;
+        guard = null;
         return calls;
     }
 
     /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
     public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
-        if (scope == Scope.UNDO && reversesNothing(to)) {
-            deadLetters.keepUnsent(to, message);
-        } else if (timeoutMillis == 0) {
+        boolean isDurable = to.actorType().standsFor().durable();
+        if (guard != null && isDurable) {
+            guard.deliver(to, message, () -> send(to, message, kind, timeoutMillis));
+            return;
+        }
+        boolean mayChange = isDurable && !activation.isEvent(to.actorType(), message);
+        if (requests != null && (mayChange || timeoutMillis != 0)) {
+            requests.sends(to, timeoutMillis != 0);
+        } else if (mayChange && timeoutMillis == 0) {
+            noteIfOutside();
+        }
+        send(to, message, kind, timeoutMillis);
+    }
+
+    /** Observes a {@code once} request that is about to be sent. Returns false if it has yet to be stored. */
+    public boolean takesRequest(RetryingRequest request, Ask ask) {
+        if (requests != null) {
+            requests.asks(request);
+        } else if (guard != null) {
+            guard.ask(request, ask);
+        } else {
+            noteIfOutside();
+        }
+        return requests != null || ask.isDone();
+    }
+
+    private void noteIfOutside() {
+        if (isInMethod && scope == Scope.OUTSIDE && waitsInDoubt()) {
+            notes.setOutsideEffect();
+        }
+    }
+
+    boolean waitsInDoubt() {
+        return Policy.of(activation.type()).waitsInDoubt();
+    }
+
+    private void send(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        if (timeoutMillis == 0) {
             hasDelivered = true;
             sender.get()
                     .deliver(to, message, mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind, 0);
@@ -101,11 +141,6 @@ public final class SagaSession {
             }
             calls++;
         }
-    }
-
-    private boolean reversesNothing(GeneratedRef to) {
-        boolean isUncommitted = lacksTransaction || uncommitted != null && uncommitted.maySendTo(to.getClass());
-        return isUncommitted && to.actorType().standsFor().durable();
     }
 
     /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */
@@ -147,6 +182,7 @@ public final class SagaSession {
         var progress = activation.host.instance() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
         if (progress != null) {
             progress.early().values().forEach(each -> deadLetters.keep(each, "the saga was deleted before its step"));
+            new StepRequests(activation, progress.status().step()).clear();
         }
         notes.clear();
         activation.system.waitingSagas().remove(activation.path);

@@ -1,8 +1,11 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.Result;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.durable.effects.outbox.CallPeer;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
@@ -10,6 +13,7 @@ import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.saga.StepRefusedException;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
 import java.util.Objects;
@@ -17,15 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the attempts of a saga's steps and undo methods, and reports them and their calls to the {@link SagaMachine}. */
 record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?> driver, SagaMethods methods) {
+    /** Takes the place of a call's id in the note that the current step has asked for an expired result. */
+    private static final String EXPIRED = "expired";
+
     void run(Object trigger) throws Exception {
         var machine = driver.machine();
         var step = machine.current();
         machine.requireKnownSteps(); // otherwise the attempt would succeed, and be repeated without end
         driver.beginAttempt();
         var transaction = newTransaction();
+        var requests = newRequests();
         Returned returned;
         try {
-            var attempt = methods.attempt(scope(), step.action(), step.name(), trigger, transaction);
+            var attempt = keepingFields(attempt(step, trigger, transaction, requests));
             returned = methods.rolledBackIfThrown(settled(withoutDeliveries(attempt), transaction.outcome()));
         } catch (Exception | Error e) {
             driver.attemptFailed(transaction.outcome());
@@ -45,7 +53,35 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         if (transaction.outcome() != null && !returned.isThrown()) {
             machine.committedAfterTransaction(transaction.outcome());
         }
-        endIfDone();
+        endIfDone(requests);
+    }
+
+    private Returned attempt(SagaStep step, Object trigger, StepTransaction transaction, StepRequests requests)
+            throws Exception {
+        Returned returned = null;
+        try {
+            session.requests = requests;
+            returned = methods.attempt(scope(), step.action(), step.name(), trigger, transaction);
+            return returned;
+        } finally {
+            requests.attemptEnded(returned != null && returned.refusal() == null);
+        }
+    }
+
+    /** In version 1, a step that has sent nothing keeps what it has recorded before its {@code StepRefusedException}. */
+    private Returned keepingFields(Returned returned) {
+        var activation = session.activation;
+        boolean keepsFields = returned.refusal() instanceof StepRefusedException refusal
+                && !activation.type().isRefusal(refusal)
+                && !Policy.of(activation.type()).rollsBackEveryRefusal()
+                && !activation.persistence.effects().hasHeld()
+                && returned.calls() == 0
+                && !session.hasDelivered();
+        return keepsFields ? new Returned(0, returned.refusal(), false, false) : returned;
+    }
+
+    private StepRequests newRequests() {
+        return new StepRequests(session.activation, driver.state().step());
     }
 
     /** Reports the attempt's transaction, and decides whether the attempt can be committed with that outcome. */
@@ -72,9 +108,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         if (returned.isAbort()) {
             driver.machine().attemptFailed();
         } else {
-            warn("is undone because its final step " + step.name() + " was refused, but an attempt before a restart"
-                    + " may have taken effect. Check that, and declare the step with pointOfNoReturn = true to have"
-                    + " such a saga wait for an operator");
+            SagaHazard.HIDDEN_ATTEMPT.report(
+                    session.activation,
+                    "is undone because its final step " + step.name()
+                            + " was refused, but an attempt before a restart may have taken effect");
         }
     }
 
@@ -100,14 +137,25 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             return;
         }
         var step = machine.current();
-        var returned = methods.attempt(
-                scope(), Objects.requireNonNull(step.undo(), "undo"), step.name(), trigger, newTransaction());
-        if (returned.refusal() != null) {
-            throw new IllegalStateException(
-                    "the undo method of " + step.name() + " must not refuse", returned.refusal());
+        var scope = scope();
+        var guard = Objects.requireNonNull(session.guard, "guard");
+        try {
+            var returned = methods.attempt(
+                    scope, Objects.requireNonNull(step.undo(), "undo"), step.name(), trigger, newTransaction());
+            if (returned.refusal() != null) {
+                throw new IllegalStateException(
+                        "the undo method of " + step.name() + " must not refuse", returned.refusal());
+            }
+            machine.attemptEnded(returned.calls(), "");
+        } catch (Exception e) {
+            if (guard.obstacle().isEmpty()) {
+                throw e;
+            }
+            session.activation.turn.rollBack(e);
+            driver.perform(machine.inDoubt(guard.obstacle()), false);
+            return;
         }
-        machine.attemptEnded(returned.calls(), "");
-        endIfDone();
+        endIfDone(newRequests());
     }
 
     private StepTransaction newTransaction() {
@@ -118,9 +166,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     private Scope scope() {
         var work = driver.state().work();
         var step = driver.machine().current();
-        session.uncommitted = work.effect() == Effect.UNCERTAIN || work.effect().isOfTransaction() ? step : null;
-        session.lacksTransaction =
-                work.effect() == Effect.TRANSACTION_IN_DOUBT || work.effect() == Effect.COMMITTED_WITHOUT_TRANSACTION;
+        session.guard =
+                work.isUndo() ? new UndoGuard(session.activation, session.deadLetters, step, work.effect()) : null;
         session.reliesOnStep =
                 step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
         return work.isUndo() ? Scope.UNDO : Scope.STEP;
@@ -133,31 +180,81 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     void answered(CallResult message) throws Exception {
         boolean isOutside = session.notes.isOutsideCall(message.id());
         if (isOutside || driver.state().stage() != Stage.CALLING) {
-            methods.handleResult(message);
-            boolean isDecisive = session.notes.removeOutsideCall(message.id());
-            if (driver.state().stage() == Stage.CALLING) {
-                var outcome = outcomeOf(message);
-                if (isDecisive && outcome != CallOutcome.DONE) {
-                    recordRefusal(message.refusal());
-                    driver.machine().outsideCallFailed(failureOf(message, outcome));
-                }
-                endIfDone();
-            }
+            answeredOutside(message);
             return;
         }
         var machine = driver.machine();
         var returned = methods.call(scope(), message, () -> methods.handleResult(message));
         var outcome = outcomeOf(message);
         boolean isRefused = outcome == CallOutcome.REFUSED || outcome == CallOutcome.WITHDRAWN;
+        var call = Objects.requireNonNull(session.activation.parts.calls().get(message.id()), "call");
+        var requests = newRequests();
         if (isRefused && mayBlock()) {
-            session.notes.addRefusedCall(
-                    Objects.requireNonNull(session.activation.parts.calls().get(message.id())));
+            session.notes.addRefusedCall(call);
+        } else if (isRefused && driver.state().work().calls() + returned.calls() > 1) {
+            requests.callWasRefused(
+                    CallPeer.refAt(call.receiver(), session.activation).path());
+        }
+        if (OutcomeCodec.isExpiredResult(message.call(), call.reply().reason())) {
+            resultHasExpired();
         }
         recordRefusal(returned.refusal() != null ? returned.refusal() : message.refusal());
         var failure = returned.refusal() != null ? returned.failure() : failureOf(message, outcome);
         session.notes.clearDoubt(message.id());
         machine.answered(outcome, failure, returned.calls());
-        endIfDone();
+        endIfDone(requests);
+    }
+
+    private void resultHasExpired() {
+        if (session.waitsInDoubt()) {
+            session.notes.doubt(EXPIRED);
+        } else {
+            SagaHazard.EXPIRED_RESULT.report(
+                    session.activation,
+                    "has taken the missing result of another saga for a refusal, although that may have completed");
+        }
+    }
+
+    /** Handles the result of a call that belongs to no step. It counts if the start or an awaited message has led to it. */
+    private void answeredOutside(CallResult message) throws Exception {
+        boolean isOutside = session.notes.isOutsideCall(message.id());
+        boolean isDecisive = session.notes.removeOutsideCall(message.id());
+        boolean isAwaited = isDecisive && session.waitsInDoubt();
+        var refusal = isAwaited
+                ? methods.call(Scope.OUTSIDE, message, () -> methods.handleResult(message))
+                        .refusal()
+                : null;
+        if (!isAwaited) {
+            methods.handleResult(message);
+        }
+        var outcome = outcomeOf(message);
+        if (isOutside && (outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN)) {
+            session.notes.setOutsideEffect();
+            driver.reportOutsideEffect();
+        }
+        var failure = refusal != null
+                ? SagaMethods.refusedFor(refusal.getMessage())
+                : isDecisive ? failureOf(message, outcome) : "";
+        var state = driver.state();
+        boolean isStarting = isAwaited
+                && state.stage() == Stage.DECIDING
+                && state.completed().isEmpty();
+        if (!failure.isEmpty() && (isStarting || state.stage() == Stage.CALLING)) {
+            recordRefusal(refusal != null ? refusal : message.refusal());
+        }
+        if (!failure.isEmpty() && !isAwaited) {
+            SagaHazard.OUTSIDE_OF_STEPS.report(
+                    session.activation,
+                    "had gone on to its next step when a call of its @Start or @Await method failed");
+        }
+        if (isStarting) {
+            driver.perform(failure.isEmpty() ? Next.DECIDE : driver.machine().startFailed(failure), false);
+        } else if (state.stage() == Stage.CALLING) {
+            if (!failure.isEmpty()) {
+                driver.machine().outsideCallFailed(failure);
+            }
+            endIfDone(newRequests());
+        }
     }
 
     private boolean mayBlock() {
@@ -197,12 +294,33 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     }
 
     /** Later steps and undo methods may need the results of calls that were made outside of steps, so those are awaited too. */
-    private void endIfDone() throws Exception {
+    private void endIfDone(StepRequests requests) throws Exception {
         var machine = driver.machine();
         boolean isDone = context.openCalls() == 0;
-        driver.perform(isDone ? machine.callsEnded() : Next.NOTHING, false);
+        var doubt = isDone && machine.hasFailed() ? doubtAbout(requests) : "";
+        driver.perform(!doubt.isEmpty() ? machine.inDoubt(doubt) : isDone ? machine.callsEnded() : Next.NOTHING, false);
         if (!isDone && (machine.hasFailed() || machine.state().work().isUndo())) {
             driver.reportIfStillCalling();
         }
+    }
+
+    /** Returns why a failed step needs an operator, or an empty string. One that has changed an actor twice may have undone itself. */
+    private String doubtAbout(StepRequests requests) {
+        if (session.notes.isDoubted(EXPIRED)) {
+            session.notes.clearDoubt(EXPIRED);
+            return "that saga may have completed";
+        } else if (driver.state().work().effect() != Effect.NONE) {
+            return "";
+        }
+        for (var each : requests.changes(session.waitsInDoubt()).entrySet()) {
+            var change = (each.getValue() == StepRequests.UNKNOWN ? "may have" : "has") + " changed " + each.getKey();
+            if (session.waitsInDoubt() && each.getValue() <= 1) {
+                return change;
+            }
+            SagaHazard.REFUSED_AFTER_CHANGE.report(
+                    session.activation,
+                    "doesn't undo its refused step " + driver.state().step() + ", which " + change);
+        }
+        return "";
     }
 }

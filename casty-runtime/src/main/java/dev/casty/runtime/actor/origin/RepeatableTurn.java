@@ -1,0 +1,78 @@
+package dev.casty.runtime.actor.origin;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of a turn that Casty may repeat, as the receivers of its read-only messages see it. They record a violation here, so
+ * that no {@code catch} on the way back can hide it. Another node has its own instance for each message. Thread-safe.
+ */
+public final class RepeatableTurn {
+    final String actorClass;
+    final String message;
+    final String path;
+
+    private int unanswered;
+    private boolean hasSucceeded;
+    private @Nullable String violation;
+    private @Nullable Runnable onAnswered;
+
+    public RepeatableTurn(String actorClass, String message, String path) {
+        this.actorClass = actorClass;
+        this.message = message;
+        this.path = path;
+    }
+
+    public String actorClass() {
+        return actorClass;
+    }
+
+    /** Returns why the turn has to fail, or null. */
+    public synchronized @Nullable String violation() {
+        return violation;
+    }
+
+    /** Makes the turn fail. Returns false if it has already succeeded, and so won't be repeated. */
+    public synchronized boolean reject(String reason) {
+        violation = violation == null && !hasSucceeded ? reason : violation;
+        return !hasSucceeded;
+    }
+
+    synchronized boolean hasSucceeded() {
+        return hasSucceeded;
+    }
+
+    /** Ends the turn, unless it has a violation or an unanswered message. One that fails keeps rejecting its late messages. */
+    public synchronized boolean tryToSucceed() {
+        hasSucceeded |= violation == null && unanswered == 0;
+        return hasSucceeded;
+    }
+
+    /** Makes the turn wait for a message, until {@link #answered}. */
+    public synchronized void sent() {
+        unanswered++;
+    }
+
+    public void answered() {
+        Runnable task = null;
+        synchronized (this) {
+            if (--unanswered == 0) {
+                task = onAnswered;
+                onAnswered = null;
+            }
+        }
+        if (task != null) {
+            task.run();
+        }
+    }
+
+    /** Runs a short task when all messages are answered. Returns false instead if there is nothing to wait for. */
+    public synchronized boolean whenAnswered(Runnable task) {
+        onAnswered = unanswered > 0 && violation == null ? task : null;
+        return onAnswered != null;
+    }
+
+    @Override
+    public String toString() {
+        return "the handler of " + message + " in " + path;
+    }
+}

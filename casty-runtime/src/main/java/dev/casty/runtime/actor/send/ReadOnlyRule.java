@@ -1,0 +1,214 @@
+package dev.casty.runtime.actor.send;
+
+import dev.casty.AskException;
+import dev.casty.MailboxFullException;
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.RetryingRequest;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.event.Hazard;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.saga.GetResult;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the rule that a message may only read if it leaves a repeatable turn before its commit and has no id. Senders mark such
+ * messages, receivers pass the mark on, and the turn waits for the durable ones; see {@code docs/decisions/defaults.md}.
+ */
+public final class ReadOnlyRule {
+    private static final String FIX =
+            "Use ctx.deliverTo(...) or ctx.call(...), or else once(id) with an id for each request";
+
+    private static final Hazard REPEATED_CHANGE = new Hazard(FIX + ". Version 3 of the defaults rejects such a change");
+    private static final Hazard RELAYED_REQUEST =
+            new Hazard("Make the request in that handler itself, or use ctx.call(...)");
+    private static final Hazard OLDER_NODE = new Hazard("Upgrade that node, or check that the message only reads");
+
+    private ReadOnlyRule() {}
+
+    // ---- senders
+
+    /** Returns a new attempt of the actor's running handler. */
+    public static RepeatableTurn attemptOf(Receiver actor) {
+        var message = Descriptions.name(Objects.requireNonNull(actor.current(), "message"));
+        return new RepeatableTurn(actor.actorType().actorClass().getName(), message, actor.path());
+    }
+
+    /** Returns the element to send in place of a message, or of an ask that doesn't block. */
+    static Object beforeSend(ActorEndpoint receiver, Object element) {
+        if (!OriginMark.isInUse() || !(Runner.currentTask() instanceof SendingActor sender)) {
+            return element;
+        }
+        // The sends of a non-durable actor leave at once, and it has no commit that could wait for them.
+        boolean leavesEarly = !sender.isHolding() && Policy.isStrict(sender.actorType());
+        return sender.input().way().isRetried() && !leavesEarly ? element : mark(sender, receiver, element, false);
+    }
+
+    /** Like {@link #beforeSend}, for an element that was held until its handler blocked. */
+    static Object beforeEarlyRelease(ActorEndpoint receiver, Object element) {
+        return Runner.currentTask() instanceof SendingActor sender
+                        && sender.input().way().isRetried()
+                ? mark(sender, receiver, element, true)
+                : element;
+    }
+
+    /** Whether a held message is for its own sender, which can't handle it before the commit anyway. */
+    static boolean awaitsCommit(ActorEndpoint receiver) {
+        return Runner.currentTask() instanceof SendingActor sender
+                && Policy.isStrict(sender.actorType())
+                && sender.input().way().isRetried()
+                && sender.path().equals(receiver.path());
+    }
+
+    /** Sends a handler's ask, and blocks until the reply arrives. */
+    public static @Nullable Object ask(SendingActor sender, BlockingAsk ask) {
+        mark(sender, ask.asked(), ask, true);
+
+        try {
+            ask.asked().deliver(ask);
+            return ask.await();
+        } catch (MailboxFullException e) {
+            ask.fail(() -> e); // so that the turn doesn't wait for it
+            throw e;
+        } finally {
+            afterAsk(sender, ask.origin());
+        }
+    }
+
+    private static Object mark(SendingActor sender, ActorEndpoint receiver, Object element, boolean isAwaited) {
+        var origin = isExempt(element) ? null : originOf(sender, isAwaited);
+        var mark = origin == null ? null : origin.passedTo(receiver.path());
+        var system = sender.environment();
+        if (mark == null) {
+            return element;
+        } else if (!(element instanceof Ask ask)) {
+            return mark.isEnforced() && receiver.isDurable()
+                    ? new AwaitedSend(element, receiver, system, mark)
+                    : ObservedMessage.marked(element, receiver, mark, system.clock());
+        } else if (!(receiver instanceof RetryingRequest request)) {
+            ask.mark(mark, system.clock());
+
+        } else if (sender.input().way().isRetried()) {
+            sender.beforeRequest(request, ask);
+        } else {
+            reportRelayedRequest(sender, mark);
+        }
+        return element;
+    }
+
+    /** A saga stores the callers that wait for its result, but they only read. */
+    private static boolean isExempt(Object element) {
+        var message = element instanceof Envelope envelope ? envelope.message() : element;
+        return message instanceof RuntimeRequest || message instanceof GetResult;
+    }
+
+    private static @Nullable OriginMark originOf(SendingActor sender, boolean isAwaited) {
+        if (!sender.input().way().isRetried()) {
+            return sender.receivedMark();
+        }
+        var turn = Objects.requireNonNullElseGet(sender.repeatableTurn(), () -> attemptOf(sender));
+        return new OriginMark(turn, isAwaited && Policy.isStrict(sender.actorType()), 0);
+    }
+
+    /** Fails a handler before it goes on to its external work. Without turns, each ask stands for itself. */
+    private static void afterAsk(SendingActor sender, @Nullable OriginMark mark) {
+        if (mark == null || !mark.isStrict() || !sender.input().way().isRetried()) {
+            return;
+        }
+        boolean hasTurns = sender.repeatableTurn() != null;
+        var failure = awaitReads(sender, mark.turn(), !hasTurns);
+        if (failure != null) {
+            if (sender.input() instanceof Ask delivery) {
+                delivery.fail(sender.failureFor(failure));
+            }
+            throw failure;
+        }
+    }
+
+    /**
+     * Blocks until the durable receivers have handled a turn's read-only messages.
+     *
+     * @param succeeds whether the turn is about to be committed
+     * @return the exception with which the turn has to fail, or null
+     */
+    public static @Nullable AskException awaitReads(SendingActor actor, RepeatableTurn turn, boolean succeeds) {
+        var system = actor.environment();
+        do {
+            var answers = new BlockingAsk(turn, actor, system, system.askTimeout());
+            try {
+                if (turn.whenAnswered(() -> answers.complete(null))) {
+                    answers.await();
+                }
+            } catch (AskException e) {
+                turn.reject(turn
+                        + " has sent a message before its commit that no durable actor has answered within the"
+                        + " ask timeout. Send it after the handler's last ask, or use ctx.deliverTo(...)");
+            }
+        } while (succeeds && turn.violation() == null && !turn.tryToSucceed());
+        var violation = turn.violation();
+        return violation == null ? null : OutcomeCodec.encodeViolation(violation);
+    }
+
+    // ---- receivers
+
+    /** Returns the mark of the actor's current message if that may only read, and otherwise null. */
+    public static @Nullable OriginMark restrictionOf(SendingActor actor) {
+        return actor.input().way().isRetried() ? null : actor.receivedMark();
+    }
+
+    /** Reports a change by a read-only message. Returns the exception with which it is rolled back, or null if it stays. */
+    public static @Nullable AskException changed(SendingActor receiver, OriginMark mark, String changed) {
+        var occurrence = mark.turn() + " may be repeated, and changes " + changed + " before its own commit";
+        receiver.environment().eventBus().hazards().report(mark.turn().actorClass(), REPEATED_CHANGE, () -> occurrence);
+        var violation = occurrence + ". " + FIX;
+        return mark.isStrict() && mark.turn().reject(violation) ? OutcomeCodec.encodeViolation(violation) : null;
+    }
+
+    /** Throws if the handler of a read-only message must not commit its transaction. */
+    public static void beforeTransactionCommits(boolean hasId) {
+        if (Runner.currentTask() instanceof SendingActor actor && restrictionOf(actor) instanceof OriginMark mark) {
+            if (hasId) {
+                reportRelayedRequest(actor, mark);
+            } else if (changed(actor, mark, "actors in a transaction of " + actor.path())
+                    instanceof AskException rejection) {
+                throw new IllegalStateException("the transaction was aborted, because " + rejection.getMessage());
+            }
+        }
+    }
+
+    // ---- where the rule can't be enforced
+
+    /** Reports a request with an id that the repeatable turn can't store, because another actor makes it. */
+    private static void reportRelayedRequest(SendingActor sender, OriginMark mark) {
+        if (mark.isStrict()) {
+            sender.environment()
+                    .eventBus()
+                    .hazards()
+                    .report(
+                            mark.turn().actorClass(),
+                            RELAYED_REQUEST,
+                            () -> sender.path() + " makes a once request for " + mark.turn()
+                                    + ", which can neither look it up nor keep a late retry from repeating it");
+        }
+    }
+
+    public static void reportOlderNode(EventBus events, RepeatableTurn turn, String node) {
+        events.hazards()
+                .report(
+                        turn.actorClass(),
+                        OLDER_NODE,
+                        () -> turn + " may be repeated, and has sent a message to " + node
+                                + ", whose version of Casty can't reject a change");
+    }
+}

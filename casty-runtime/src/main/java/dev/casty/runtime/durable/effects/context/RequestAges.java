@@ -1,0 +1,30 @@
+package dev.casty.runtime.durable.effects.context;
+
+import java.util.LinkedHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Remembers when the deliveries of non-durable actors first made their {@code once} requests, which a durable actor stores in its
+ * state. A failing delivery renews its entry with each attempt. Thread-safe.
+ */
+public final class RequestAges {
+    private static final int MAX_REQUESTS = 10_000;
+
+    private final LinkedHashMap<Object, First> requests = new LinkedHashMap<>();
+
+    private record First(long millis, BooleanSupplier hasHadNoEffect) {}
+
+    /** Returns how many milliseconds ago an earlier request with this key may have taken effect, or 0. */
+    public synchronized long of(Object key, BooleanSupplier hasHadNoEffect, long nowMillis) {
+        var earlier = requests.remove(key);
+        if (earlier != null && !earlier.hasHadNoEffect.getAsBoolean()) {
+            requests.put(key, earlier);
+            return Math.max(1, nowMillis - earlier.millis);
+        }
+        requests.put(key, new First(nowMillis, hasHadNoEffect));
+        if (requests.size() > MAX_REQUESTS) {
+            requests.pollFirstEntry();
+        }
+        return 0;
+    }
+}

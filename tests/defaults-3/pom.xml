@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.casty</groupId>
+    <artifactId>casty-tests-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>casty-defaults-3</artifactId>
+
+  <name>Casty Tests of Defaults 3</name>
+  <description>Tests the rules that -Acasty.defaults=3 adds.</description>
+
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+    <tests.defaults>3</tests.defaults>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>test-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

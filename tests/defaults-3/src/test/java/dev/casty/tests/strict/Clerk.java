@@ -1,0 +1,24 @@
+package dev.casty.tests.strict;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Provided;
+
+/** A helper that is not durable. */
+@Actor
+@Keyed("clerk")
+final class Clerk {
+    record Run() {}
+
+    private final Script script;
+
+    Clerk(String name, @Provided Script script) {
+        this.script = script;
+    }
+
+    @On
+    void run(Run order, ClerkContext ctx) {
+        script.errand.accept(ctx);
+    }
+}

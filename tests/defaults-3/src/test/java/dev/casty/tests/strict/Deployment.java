@@ -1,0 +1,69 @@
+package dev.casty.tests.strict;
+
+import dev.casty.ActorSystem;
+import dev.casty.Health;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** One simulated process or three nodes, so that each rule is tested on both. */
+record Deployment(
+        Script script, Supplier<List<? extends ActorSystem>> nodes, Consumer<Duration> clock, Runnable crash) {
+    private static final int NODES = 3;
+
+    static void alone(Consumer<Deployment> test) {
+        var script = new Script();
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            sim.provide(Script.class, script);
+            test.accept(new Deployment(script, () -> List.of(sim.system()), sim::advance, sim::crash));
+        });
+    }
+
+    static void everywhere(Consumer<Deployment> test) {
+        alone(test);
+        ClusterSimulation.run(1, NODES, sim -> test.accept(of(sim)));
+        ClusterSimulation.runWithSharedJournal(2, NODES, sim -> test.accept(of(sim)));
+    }
+
+    private static Deployment of(ClusterSimulation sim) {
+        var script = new Script();
+        IntStream.range(0, NODES).forEach(each -> sim.provide(each, Script.class, script));
+        sim.advance(Duration.ofSeconds(10));
+        return new Deployment(
+                script, () -> IntStream.range(0, NODES).mapToObj(sim::node).toList(), sim::advance, () -> {
+                    IntStream.range(0, NODES).forEach(sim::kill);
+                    IntStream.range(0, NODES).forEach(sim::restart);
+                    sim.advance(Duration.ofSeconds(30));
+                });
+    }
+
+    ActorSystem system() {
+        return nodes.get().getFirst();
+    }
+
+    void advance(Duration time) {
+        clock.accept(time);
+    }
+
+    /** Returns how much an account has gained, after it has handled what it had stashed. */
+    long gainOf(String owner) {
+        var account = AccountRef.of(system(), owner);
+        account.send(new Account.GetBalance());
+        return account.ask(new Account.GetBalance()) - 1_000;
+    }
+
+    /** Returns the hazards that any node reports. */
+    String hazards() {
+        return nodes.get().stream()
+                .flatMap(each -> each.health().reasons().stream())
+                .map(Health.Reason::text)
+                .filter(each -> each.contains("may lose or duplicate data"))
+                .collect(Collectors.joining("\n"));
+    }
+}

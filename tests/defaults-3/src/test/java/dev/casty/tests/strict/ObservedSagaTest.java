@@ -1,0 +1,204 @@
+package dev.casty.tests.strict;
+
+import static dev.casty.tests.strict.Script.ignoringFailure;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.RequestConflictException;
+import dev.casty.saga.GetResult;
+import dev.casty.saga.GetStatus;
+import dev.casty.saga.Resolve;
+import dev.casty.saga.SagaStatus;
+import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.saga.StepRefusedException;
+import dev.casty.tests.strict.Account.Change;
+import dev.casty.tests.strict.Account.GetBalance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a saga undoes what it is seen to have done, and waits where it can't tell. */
+class ObservedSagaTest {
+    private static void change(SaleContext ctx, String owner, String id, long euros) {
+        AccountRef.of(ctx, owner).once(id).ask(new Change(euros));
+    }
+
+    private static SaleRef sale(Deployment on) {
+        return SaleRef.of(on.system(), "1");
+    }
+
+    private static SagaStatus run(Deployment on) {
+        sale(on).ask(new Sale.Buy());
+        sale(on).send(new Sale.Confirm());
+        return settle(on);
+    }
+
+    private static SagaStatus settle(Deployment on) {
+        on.advance(ofSeconds(90));
+        return sale(on).ask(new GetStatus());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoRefundsOnlyTheAsksThatWereMade(boolean calls) {
+        Deployment.everywhere(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                change(ctx, "ada", id, -50);
+                AccountRef.of(ctx, "cy").once(id).ask(new GetBalance());
+                on.script().mail();
+                change(ctx, "bob", id, -50);
+            };
+            var payers = List.of("cy", "bob", "ada");
+            on.script().undo = (ctx, id) -> payers.forEach(each -> {
+                if (calls) {
+                    ctx.call(AccountRef.of(ctx, each), new Change(50));
+                } else {
+                    change(ctx, each, id, 50);
+                }
+            });
+            sale(on).ask(new Sale.Buy());
+            on.advance(ofSeconds(5));
+            on.crash().run();
+
+            assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(payers).extracting(on::gainOf).containsOnly(0L);
+        });
+    }
+
+    @Test
+    void anAskWithAnUnknownOutcomeIsFencedOff() {
+        Deployment.everywhere(on -> {
+            var ids = new ArrayList<String>();
+            on.script().areAccountsPaused = true;
+            on.script().step = (ctx, id) -> {
+                ids.add(id);
+                change(ctx, "ada", id, -50);
+            };
+            on.script().undo = (ctx, id) -> change(ctx, "ada", id, 50);
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            on.script().areAccountsPaused = false;
+            on.crash().run();
+
+            assertThatThrownBy(() -> AccountRef.of(on.system(), "ada")
+                            .once(ids.getFirst())
+                            .ask(new Change(-50)))
+                    .isInstanceOf(RequestConflictException.class);
+            assertThat(on.gainOf("ada")).isZero();
+        });
+    }
+
+    @Test
+    void anUndoThatNeedsTheReplyOfAnUnchangedActorWaitsForAnOperator() {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> on.script().mail();
+            on.script().undo = (ctx, id) ->
+                    ignoringFailure(() -> AccountRef.of(ctx, "ada").once(id).ask(new Account.TryChange(50)));
+
+            assertThat(run(on).reason())
+                    .startsWith(SagaStatus.NEEDS_OPERATOR)
+                    .contains("which the step hasn't changed");
+            assertThat(sale(on).ask(Resolve.skip("pay")).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isZero();
+        });
+    }
+
+    @Test
+    void aRefusedStepThatHasChangedAnActorWaitsForAnOperator() {
+        Deployment.everywhere(on -> {
+            on.script().step = (ctx, id) -> List.of("ada", "closed").forEach(each -> change(ctx, each, id, -50));
+            on.script().undo = (ctx, id) -> List.of("closed", "ada").forEach(each -> change(ctx, each, id, 50));
+            assertThat(run(on).reason()).startsWith(SagaStatus.NEEDS_OPERATOR).contains("has changed", "account-ada");
+
+            sale(on).ask(Resolve.undo("pay"));
+
+            assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isZero();
+        });
+    }
+
+    @Test
+    void aRefusedStepWhoseAskHasChangedNothingNeedsNoOperator() {
+        Deployment.everywhere(on -> {
+            on.script().step = (ctx, id) -> {
+                if (!AccountRef.of(ctx, "ada").once(id).ask(new Account.TryChange(-5_000))) {
+                    throw new StepRefusedException("no funds");
+                }
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.hazards()).isEmpty();
+        });
+    }
+
+    @Test
+    void aPlainAskOfAStepMayOnlyRead() {
+        Deployment.alone(on -> {
+            on.script().step =
+                    (ctx, id) -> ignoringFailure(() -> AccountRef.of(ctx, "ada").ask(new Change(-50)));
+            on.script().undo = (ctx, id) -> ctx.call(AccountRef.of(ctx, "ada"), new Change(50));
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, closed, 0", "true, bob, 50", "false, closed, 0", "false, bob, 50"})
+    void aCallOfTheStartOrOfAnAwaitedMessageIsAwaited(boolean isOfStart, String payer, long gain) {
+        Deployment.alone(on -> {
+            Consumer<SaleContext> debit = ctx -> ctx.call(AccountRef.of(ctx, payer), new Change(-50));
+            Consumer<SaleContext> credit = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(50));
+            if (isOfStart) {
+                on.script().start = debit;
+                on.script().step = (ctx, id) -> credit.accept(ctx);
+            } else {
+                on.script().confirmation = debit;
+                on.script().last = credit;
+            }
+
+            assertThat(run(on).phase()).isEqualTo(gain == 0 ? Phase.UNDONE : Phase.COMPLETED);
+            assertThat(on.gainOf("ada")).isEqualTo(gain);
+            assertThat(on.hazards()).isEmpty();
+        });
+    }
+
+    @Test
+    void aCallOutsideOfTheStepsOfAnUndoneSagaIsReported() {
+        Deployment.alone(on -> {
+            on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
+            on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.hazards()).contains("outside of its steps");
+        });
+    }
+
+    @Test
+    void aDeliveryBesideARefusedCallWaitsForAnOperator() {
+        Deployment.alone(on -> {
+            on.script().last = ctx -> {
+                ctx.deliverTo(AccountRef.of(ctx, "ada")).send(new Change(50));
+                ctx.call(AccountRef.of(ctx, "closed"), new Change(-50));
+            };
+
+            assertThat(run(on).reason()).startsWith(SagaStatus.NEEDS_OPERATOR).contains("account-ada");
+        });
+    }
+
+    @Test
+    void theMissingResultOfAnotherSagaWaitsForAnOperator() {
+        Deployment.everywhere(on -> {
+            on.script().last = ctx -> ctx.call(SaleRef.of(ctx, "expired"), new GetResult());
+
+            assertThat(run(on).reason()).startsWith(SagaStatus.NEEDS_OPERATOR).contains("may have completed");
+            assertThat(sale(on).ask(Resolve.skip("finish")).phase()).isEqualTo(Phase.COMPLETED);
+        });
+    }
+}
