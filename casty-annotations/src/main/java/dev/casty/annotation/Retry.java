@@ -30,7 +30,7 @@ import java.lang.annotation.Target;
  * <tr><th>Message</th><th>Attempts</th><th>Backoff</th></tr>
  * <tr><td>Delivery or reply to a durable actor</td>
  *     <td>as many as its supervision allows restarts (3 by default), but between 1 and 9. With
- *         {@code -Acasty.defaults=2}, there is no limit</td>
+ *         {@code -Acasty.defaults=2} or later, there is no limit</td>
  *     <td>200 ms to 25 s, doubling</td></tr>
  * <tr><td>Delivery to a non-durable actor</td><td>unlimited</td><td>200 ms to 25 s, doubling</td></tr>
  * <tr><td>Reminder</td><td>unlimited</td><td>30 s to 16 min, doubling</td></tr>

@@ -17,13 +17,21 @@ import java.lang.annotation.Target;
  * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done. It is
  * itself undone unless all were refused or withdrawn.
  *
+ * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have an
+ * {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by optional
+ * steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's calls unless
+ * the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
+ *
  * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface Step {
-    /** The name of the method that undoes this step. It may take the same parameters, and is retried until it succeeds. */
+    /**
+     * The name of the method that undoes this step. It may take the same parameters, and is retried until it succeeds.
+     * Harmless steps can share an empty method.
+     */
     String undo() default "";
 
     /** The name of a boolean method without parameters. The saga skips this step if the method returns false. */
@@ -41,6 +49,7 @@ public @interface Step {
     /**
      * Whether this step can't be undone. Once it may have taken effect, the saga only goes forward: it can't be canceled, and a failure
      * waits for an operator. A step that has no undo method and follows a step with one is such a point without this declaration.
+     * With {@code -Acasty.defaults=3}, so is every step that has no undo method and is not optional.
      */
     boolean pointOfNoReturn() default false;
 

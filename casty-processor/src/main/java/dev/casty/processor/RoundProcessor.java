@@ -136,7 +136,8 @@ final class RoundProcessor {
         actors.forEach(names::addActor);
         unions.forEach(names::addUnion);
 
-        var compilation = new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources);
+        var compilation =
+                new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources, defaults);
         var misplaced = placementValidator.validate(Stream.of(
                         MisplacedAnnotationReader.read(round.getRootElements()),
                         MisplacedAnnotationReader.readProvided(

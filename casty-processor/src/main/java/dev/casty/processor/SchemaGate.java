@@ -140,8 +140,7 @@ final class SchemaGate {
             // Only warnings, because the sources may belong to another module, which this one merely compiles too.
             var note = "the source is outside the module; pass -A" + FILE + "="
                     + external.get().path() + " to make this an error";
-            compare(declaration, external.get(), comparison)
-                    .forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(note))));
+            compare(declaration, external.get(), comparison).forEach(each -> warn(each.because(note)));
             return List.of();
         }
         return file(declaration, compilation)
@@ -253,6 +252,8 @@ final class SchemaGate {
             }
             return List.of();
         }
+        var unnoticed = new UnnoticedChangeRule(evolution, defaults);
+        unnoticed.olderDefaults().ifPresent(this::warn);
         var findings = SchemaRules.check(evolution, named.isPresent());
         if (!findings.incompatibilities().isEmpty()) {
             return isUpdating || baseline.isStrict()
@@ -265,15 +266,17 @@ final class SchemaGate {
             }
             findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));
         }
-        var unnoticed = new UnnoticedChangeRule(evolution, defaults);
         report(unnoticed, file);
         var unmigrated = UnmigratedMessageRule.ofNewMigrations(evolution);
+        if (!unmigrated.isEmpty() && (!isUpdating || defaults >= 3)) {
+            return unmigrated;
+        }
         if (!isUpdating) {
-            return unmigrated.isEmpty() ? omissions(evolution, findings, compilation) : unmigrated;
+            return omissions(evolution, findings, compilation);
         }
         // Once the file has the new version, it no longer shows which messages are older.
         var consequence = "this warning is not repeated, because " + file.name() + " now records the migration";
-        unmigrated.forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(consequence))));
+        unmigrated.forEach(each -> warn(each.because(consequence, "-Acasty.defaults=3 rejects such an update")));
         if (!now.facts().isEmpty()) {
             var facts =
                     new NullMarks(evolution).marked().with(findings.waivers()).with(unnoticed.newLines());
@@ -283,7 +286,7 @@ final class SchemaGate {
     }
 
     private void report(UnnoticedChangeRule rule, SchemaFile file) {
-        rule.warnings().forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each)));
+        rule.warnings().forEach(this::warn);
         if (!isUpdating && rule.unrecordedView().isPresent()) {
             addRemark(
                     Kind.NOTE,
@@ -308,7 +311,7 @@ final class SchemaGate {
     /** Returns what a file must list but doesn't, and adds a note about the lines that are optional. */
     private List<Violation> omissions(Evolution evolution, Findings findings, Compilation compilation) {
         if (evolution.recorded().facts().isEmpty() && wasOverlooked(evolution.actor(), compilation)) {
-            findings.omissions().forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each)));
+            findings.omissions().forEach(this::warn);
             return List.of();
         }
         if (findings.omissions().isEmpty()) {
@@ -340,6 +343,10 @@ final class SchemaGate {
                 && ModuleFolder.of(compilation, actor.declaration().origin().element(), environment.getFiler())
                         .filter(each -> !each.hasStandardLayout())
                         .isPresent();
+    }
+
+    private void warn(Violation violation) {
+        addRemark(Kind.WARNING, DiagnosticFormatter.of(violation));
     }
 
     private void addRemark(Kind kind, String text) {

@@ -21,7 +21,7 @@ class SagaSchemaTest {
     Path temp;
 
     /** Expands steps such as {@code a:undo b:by=c go}, where {@code go} waits for a message. */
-    private static String saga(String steps) {
+    static String saga(String steps) {
         return """
             @Saga @Keyed("job") abstract class Job {
                 static final int LARGE = 500;

@@ -55,7 +55,7 @@ record SchemaModule(Path folder, boolean isClustered) {
                 .toList();
     }
 
-    private Compiled compile(String source, String... options) {
+    Compiled compile(String source, String... options) {
         var all = new ArrayList<>(List.of("-proc:only", "-Xlint:-auxiliaryclass"));
         all.addAll(List.of(options));
         var sources = new Sources(folder.resolve("src/main/java")).add("shop/Cart.java", HEAD + source);

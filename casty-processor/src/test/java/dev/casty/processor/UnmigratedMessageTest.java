@@ -43,9 +43,23 @@ class UnmigratedMessageTest {
         var module = new SchemaModule(temp).release(FIRST);
 
         assertThat(module.remarks(second("", CREDIT), SchemaModule.UPDATE))
-                .anyMatch(each -> each.contains("WARNING: [CASTY-0230]"));
+                .anyMatch(each -> each.contains("WARNING: [CASTY-0230]") && each.contains("defaults=3 rejects"));
 
         assertThat(module.text()).contains("version 2");
+    }
+
+    @Test
+    void version3RejectsTheUpdateUntilTheOldMessagesAreListed() {
+        var module = new SchemaModule(temp).release(FIRST);
+        var before = module.text();
+
+        assertThat(module.check(second("", CREDIT), SchemaModule.UPDATE, "-Acasty.defaults=3"))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0230]");
+        assertThat(module.text()).isEqualTo(before);
+        assertThat(module.check(second("Credit.class", CREDIT), SchemaModule.UPDATE, "-Acasty.defaults=3"))
+                .isEmpty();
     }
 
     @Test

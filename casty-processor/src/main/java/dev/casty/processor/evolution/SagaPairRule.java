@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 /**
  * Finds two steps that change together, such as a debit and its credit, of which a saga between them would run only one.
  * The processor can't know whether they belong together, so an edit of the schema file accepts the change.
+ *
+ * @param readsBodies whether the code of {@code when} methods counts even for a step with a contract
  */
-record SagaPairRule(SagaHistory history) {
+record SagaPairRule(SagaHistory history, boolean readsBodies) {
     private static final String HALF = "a saga between the two could run one without the other";
 
     Stream<Violation> check() {
@@ -31,7 +33,7 @@ record SagaPairRule(SagaHistory history) {
     }
 
     private Optional<Violation> added(Step step) {
-        if (!isNewWork(step) || step.conditionCode().readsProgress()) {
+        if (!isNewWork(step) || readsProgress(step)) {
             return Optional.empty();
         }
         return earlier(step)
@@ -41,6 +43,11 @@ record SagaPairRule(SagaHistory history) {
                         .help(
                                 "if it depends on " + first.name() + ", " + following(first) + ";",
                                 "otherwise " + adding(step, StepFacts.condition(history.steps(), step))));
+    }
+
+    private boolean readsProgress(Step step) {
+        var contract = step.contract();
+        return readsBodies || contract == null ? step.conditionCode().readsProgress() : contract.mayReadProgress();
     }
 
     private boolean isNewWork(Step step) {
@@ -60,8 +67,7 @@ record SagaPairRule(SagaHistory history) {
         }
         return earlier(step)
                 .filter(each -> each.isRetired() && each.replacement().isEmpty())
-                .filter(each ->
-                        history.isNewlyRetired(each) || step.conditionCode().readsProgress())
+                .filter(each -> history.isNewlyRetired(each) || readsProgress(step))
                 .findFirst()
                 .map(first -> violation(step, "is retired as well as " + first.name(), List.of())
                         .help(
@@ -86,7 +92,7 @@ record SagaPairRule(SagaHistory history) {
                         .help(
                                 "if it depends on " + first.name() + ", retire only " + first.name()
                                         + ": remove @Retired from " + step.name()
-                                        + (step.conditionCode().readsProgress() ? "" : ", " + following(first)) + ";",
+                                        + (readsProgress(step) ? "" : ", " + following(first)) + ";",
                                 "otherwise " + adding(step, StepFacts.RETIRED)));
     }
 
@@ -94,8 +100,8 @@ record SagaPairRule(SagaHistory history) {
         var lines = history.recorded(step).conditions();
         var now = StepFacts.condition(history.steps(), step);
         if (lines.isEmpty()
-                || step.conditionCode().readsProgress()
-                || lines.stream().anyMatch(each -> isSame(StepFacts.trait(each), now))) {
+                || readsProgress(step)
+                || lines.stream().anyMatch(each -> isSame(step, StepFacts.trait(each), now))) {
             return Optional.empty();
         }
         return earlier(step)
@@ -110,12 +116,14 @@ record SagaPairRule(SagaHistory history) {
 
     private boolean hasShared(Step step, List<Fact> lines) {
         return history.recorded(step).having(StepFacts.WHEN).stream()
-                .anyMatch(own -> lines.stream().anyMatch(each -> isSame(StepFacts.trait(own), StepFacts.trait(each))));
+                .anyMatch(own ->
+                        lines.stream().anyMatch(each -> isSame(step, StepFacts.trait(own), StepFacts.trait(each))));
     }
 
     /** Compares the checksums if both conditions have one, so that a method can be renamed, and otherwise the names. */
-    private static boolean isSame(String before, String now) {
-        var part = before.contains("#") && now.contains("#") ? ".*#" : "#.*";
+    private boolean isSame(Step step, String before, String now) {
+        boolean comparesCode = readsBodies || step.contract() == null;
+        var part = comparesCode && before.contains("#") && now.contains("#") ? ".*#" : "#.*";
         return before.replaceFirst(part, "").equals(now.replaceFirst(part, ""));
     }
 

@@ -7,6 +7,7 @@ import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Verb;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
  */
 public record UnnoticedChangeRule(Evolution evolution, int defaults) {
     public List<Violation> warnings() {
-        return Stream.concat(changedView().stream(), olderDefaults().stream()).toList();
+        return Stream.concat(changedView().stream(), SagaRule.warnings(evolution))
+                .toList();
     }
 
     /** Returns the lines that an update adds. */
@@ -89,17 +91,21 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
                         "if not, delete that line, and compile once with -Acasty.schema.update=true");
     }
 
-    private Optional<Violation> olderDefaults() {
+    /** Returns a warning if the file records newer defaults, which may also explain an incompatibility. */
+    public Optional<Violation> olderDefaults() {
         return evolution.recorded().parts(defaultsSubject(), Verb.VERSION).stream()
                 .filter(each -> Integer.parseInt(each.type()) > defaults)
-                .findFirst()
+                .max(Comparator.comparingInt(each -> Integer.parseInt(each.type())))
                 .map(line -> Violation.of(
                                 Code.OLDER_DEFAULTS,
                                 evolution.origin(),
                                 evolution.label() + " was written for version " + line.type()
                                         + " of the defaults, but is compiled with version " + defaults)
                         .because(
-                                "its deliveries could be given up, and a refusal could keep the handler's changes",
+                                defaults == 1
+                                        ? "its deliveries could be given up, and a refusal could keep the handler's"
+                                                + " changes"
+                                        : "a retry could change another actor twice, and a saga could end half done",
                                 evolution.quoted(line))
                         .help(
                                 "pass -Acasty.defaults=" + line.type() + " to the compiler;",

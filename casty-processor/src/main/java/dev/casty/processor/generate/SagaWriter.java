@@ -317,13 +317,14 @@ public final class SagaWriter {
             case SLEEP -> CodeBlock.of("$T.sleep($S).timeout(() -> $L)", STEP, step.name(), call(step.body()));
         };
         var all = code.toBuilder();
+        var contract = step.contract();
         undoOf(step)
                 .ifPresent(undo -> all.add(
                         ".undo(new $T(), (id, body) -> $L).undoReach($T.$L)",
                         saga.actor().nestedClass("Undo" + step.identifier()),
                         call(undo),
                         REACH,
-                        step.undoEffects().reach()));
+                        contract == null ? step.undoEffects().reach() : SagaModel.Reach.BOTH));
         if (step.isRetired()) {
             all.add(".retired($S)", step.replacement().orElse(""));
         }
@@ -334,11 +335,24 @@ public final class SagaWriter {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
         if (step.kind() == SagaModel.Kind.STEP) {
-            all.add(".reach($T.$L)", REACH, step.effects().reach());
+            all.add(".reach($T.$L)", REACH, contract == null ? step.effects().reach() : contract.reach());
         }
         if (step.effects().has(Trait.IS_TRANSPARENT)) {
             all.add(".transactional()");
         }
+        if (contract == null) {
+            addInferredEffects(step, all);
+        } else if (contract.requests()) {
+            all.add(".requests()");
+        }
+        return all.add(step.isOptional() ? ".optional()" : "")
+                .add(step.isAlwaysFinal() ? ".pointOfNoReturn()" : "")
+                .add(step.trustsRefusal() ? ".trustRefusal()" : "")
+                .build();
+    }
+
+    // .withTransaction().requests().receivers(AccountRef.class)
+    private static void addInferredEffects(SagaModel.Step step, CodeBlock.Builder all) {
         if (step.effects().has(Trait.RUNS_TRANSACTION)) {
             all.add(".withTransaction()");
         }
@@ -356,9 +370,5 @@ public final class SagaWriter {
                             .map(each -> CodeBlock.of("$T.class", each))
                             .collect(CodeBlock.joining(", ")));
         }
-        return all.add(step.isOptional() ? ".optional()" : "")
-                .add(step.isPointOfNoReturn() ? ".pointOfNoReturn()" : "")
-                .add(step.trustsRefusal() ? ".trustRefusal()" : "")
-                .build();
     }
 }

@@ -106,9 +106,18 @@ public record SagaModel(
     }
 
     /**
+     * The properties of a step that follow from declarations alone.
+     *
+     * @param requests whether its external work outlasts the refusal of its calls
+     * @param mayReadProgress whether it has a {@code when} method, and the saga has a method that returns its status
+     */
+    public record Contract(Reach reach, boolean requests, boolean mayReadProgress) {}
+
+    /**
      * A step with its stable name.
      *
      * @param replacedBy the value of {@code @Retired(replacedBy = ...)}, or an empty string
+     * @param contract null before version 3 of the defaults, where the effects decide how the step runs
      */
     public record Step(
             String name,
@@ -124,7 +133,8 @@ public record SagaModel(
             String replacedBy,
             StepEffects effects,
             StepEffects undoEffects,
-            ConditionCode conditionCode) {
+            ConditionCode conditionCode,
+            @Nullable Contract contract) {
         /** The value of {@code Retired.NOTHING}. */
         public static final String NOTHING = "-";
 
@@ -140,6 +150,15 @@ public record SagaModel(
         /** Returns whether every new saga that gets this far runs the step. */
         public boolean isAlwaysRun() {
             return when == null && !isRetired;
+        }
+
+        public boolean lacksUndo() {
+            return kind == Kind.STEP && undo == null;
+        }
+
+        /** Returns whether it is a point of no return, regardless of its body and of the steps that ran before it. */
+        public boolean isAlwaysFinal() {
+            return isPointOfNoReturn || contract != null && lacksUndo() && !isOptional;
         }
 
         public boolean sharesConditionWith(Step other) {
@@ -158,9 +177,8 @@ public record SagaModel(
 
     /** Returns whether a saga can't be undone after a step, either by declaration or because only earlier steps could be. */
     public static boolean isFinal(List<Step> steps, Step step) {
-        return step.isPointOfNoReturn()
-                || step.kind() == Kind.STEP
-                        && step.undo() == null
+        return step.isAlwaysFinal()
+                || step.lacksUndo()
                         && !step.isOptional()
                         && step.effects().reach() != Reach.NONE
                         && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null);

@@ -20,6 +20,7 @@ import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.saga.ConditionReader;
+import dev.casty.processor.read.saga.DeclaredEffectsReader;
 import dev.casty.processor.read.saga.EffectsReader;
 import dev.casty.processor.read.saga.SagaSource;
 import dev.casty.processor.read.type.TypeReader;
@@ -218,7 +219,18 @@ public final class SagaReader {
                         .map(each -> effects(each, ""))
                         .findFirst()
                         .orElse(StepEffects.UNKNOWN),
-                when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()));
+                when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()),
+                compilation.defaults() < 3 ? null : contract(method, annotation));
+    }
+
+    private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {
+        var declarations = new DeclaredEffectsReader(compilation, saga);
+        boolean requests =
+                effects.takesId(step) || isSet(annotation, "pointOfNoReturn") && declarations.takesService(step);
+        return new SagaModel.Contract(
+                declarations.reach(step),
+                requests && !isSet(annotation, "trustRefusal"),
+                text(annotation, "when").isPresent() && !statusMethods().isEmpty());
     }
 
     private StepEffects effects(ExecutableElement method, String undo) {

@@ -136,6 +136,7 @@ public enum Code {
     STRANDED_SAGA("0774", "A change would strand running sagas"),
     HALF_DONE_SAGA("0775", "A saga could end half done"),
     INCONSISTENT_SAGA("0776", "A change could make running sagas skip or repeat work"),
+    MISSING_UNDO("0777", "A step has no undo method and is not a point of no return"),
     INVALID_LIMIT("0781", "A @Limit is invalid");
 
     private final String number;

@@ -42,6 +42,7 @@ public final class SagaValidator {
         if (validator.violations.isEmpty()) {
             saga.unannotated().forEach(validator::checkUsed);
             new SagaReplacementCheck(saga.steps()).check().forEach(validator.violations::add);
+            validator.checkUndoMethods();
         }
         return validator.violations;
     }
@@ -186,6 +187,32 @@ public final class SagaValidator {
                     .help("annotate it with @Step, name it in @Step(undo = ...), or make it private if it is"
                             + " a helper"));
         }
+    }
+
+    /** A point of no return with a condition covers no later step, because even a shared condition can change between the two. */
+    private void checkUndoMethods() {
+        saga.steps().stream()
+                .takeWhile(each -> !(each.isPointOfNoReturn() && each.isAlwaysRun()))
+                .filter(each ->
+                        each.contract() != null && each.lacksUndo() && !each.isRetired() && !each.isPointOfNoReturn())
+                .forEach(each -> missingUndo(each).ifPresent(violations::add));
+    }
+
+    private Optional<Violation> missingUndo(SagaModel.Step step) {
+        return saga.steps().stream()
+                .skip(saga.steps().indexOf(step) + 1L)
+                .filter(each -> each.kind() != SagaModel.Kind.STEP || !each.isOptional())
+                .findFirst()
+                .map(later -> Violation.of(
+                                Code.MISSING_UNDO,
+                                step.body().method().origin(),
+                                step.name() + " has no undo method, but the saga can fail or be canceled at "
+                                        + later.name())
+                        .help(
+                                "name one in @Step(undo = ...); if the step is harmless, it may be empty and shared;",
+                                "or, if the step can't be undone, "
+                                        + (step.isOptional() ? "move it after a step with" : "declare it with")
+                                        + " @Step(pointOfNoReturn = true)"));
     }
 
     private void checkReceiver(SagaModel.SagaMethod receiver, String what, Set<TypeName> messages) {

@@ -24,10 +24,17 @@ public final class SagaWarnings {
     private final Step step;
     private final StepEffects effects;
 
+    /** Whether the compiler requires undo methods and the runtime tracks asks, which makes several warnings obsolete. */
+    private final boolean hasContract;
+
+    private final boolean declaresRequest;
+
     private SagaWarnings(List<Step> steps, Step step) {
         this.steps = steps;
         this.step = step;
         effects = step.effects();
+        hasContract = step.contract() != null;
+        declaresRequest = step.contract() != null && step.contract().requests();
     }
 
     /** Returns at most one warning for each step. */
@@ -49,7 +56,7 @@ public final class SagaWarnings {
                     "runs a transaction that is not idempotent, or not its only request",
                     "a step's transaction is rejected without an id, and the step is undone only if it was committed",
                     "run it with once(id.toString()), in a step of its own");
-        } else if (effects.has(Trait.CALLS, Trait.DELIVERS)) {
+        } else if (effects.has(Trait.CALLS, Trait.DELIVERS) && !declaresRequest) {
             return warn(
                     "makes both calls and deliveries",
                     "if all of its calls are refused, it is not undone, although its deliveries are committed",
@@ -67,10 +74,12 @@ public final class SagaWarnings {
         if (step.isPointOfNoReturn() || isPastPointOfNoReturn(step)) {
             return Optional.empty();
         } else if (step.isOptional()) {
-            return effects.has(Trait.MESSAGES_ACTORS)
+            return !hasContract && effects.has(Trait.MESSAGES_ACTORS)
                     ? outlived("move it after the point of no return or to the end of the saga;", "or " + ADD_UNDO)
                     : Optional.empty();
-        } else if (effects.has(Trait.USES_SERVICE, Trait.CALLS)) {
+        } else if (effects.has(Trait.USES_SERVICE, Trait.CALLS)
+                && !declaresRequest
+                && !(hasContract && step.trustsRefusal())) {
             return warn(
                     "uses a service and calls actors, but is not declared as the point of no return",
                     "if its calls are refused, the saga is undone, although the service may have done its work",
@@ -127,7 +136,7 @@ public final class SagaWarnings {
         var reversal = step.undoEffects();
         if (isPastPointOfNoReturn(step) && !step.isOptional()) {
             return Optional.empty();
-        } else if ((effects.has(Trait.LOOPS_OVER_SERVICE) || effects.has(Trait.ASKS_SEVERAL))
+        } else if ((effects.has(Trait.LOOPS_OVER_SERVICE) || !hasContract && effects.has(Trait.ASKS_SEVERAL))
                 && effects.has(Trait.REFUSES)
                 && !effects.has(Trait.INVOKES_ITS_UNDO)) {
             return warn(
@@ -136,7 +145,10 @@ public final class SagaWarnings {
                     "a step whose first attempt is refused is not undone, so the requests before the refusal remain",
                     "catch the refusal in the step, invoke " + undo + ", and throw the refusal again;",
                     "or make each request in a step of its own");
-        } else if (effects.has(Trait.ASKS) && reversal.has(Trait.MESSAGES_ACTORS) && reversesAsk(reversal)) {
+        } else if (!hasContract
+                && effects.has(Trait.ASKS)
+                && reversal.has(Trait.MESSAGES_ACTORS)
+                && reversesAsk(reversal)) {
             return warn(
                     "asks an actor, and " + undo + " reverses that with a call or a delivery",
                     "the saga can't know whether a failed ask took effect, so " + undo + " may reverse nothing",
@@ -179,7 +191,7 @@ public final class SagaWarnings {
 
     /** The runtime infers a point of no return from the steps that a saga has completed, not from those it has skipped. */
     private boolean isFinal(Step candidate) {
-        return candidate.isPointOfNoReturn()
+        return candidate.isAlwaysFinal()
                 || SagaModel.isFinal(steps, candidate)
                         && certainlyBefore(candidate).anyMatch(each -> each.undo() != null);
     }

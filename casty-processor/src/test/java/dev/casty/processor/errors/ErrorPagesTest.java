@@ -66,6 +66,7 @@ class ErrorPagesTest {
         var diagnostics = switch (code) {
             case AMBIGUOUS_NAME -> page.failing().withoutSources(folder);
             case LOCAL_MESSAGE -> page.failing().withCluster().javac(folder);
+            case MISSING_UNDO -> page.failing().javac(folder, "-Acasty.defaults=3");
             default -> page.failing().javac(folder);
         };
         var errors = UserCode.errors(diagnostics).isEmpty() ? diagnostics : UserCode.errors(diagnostics);

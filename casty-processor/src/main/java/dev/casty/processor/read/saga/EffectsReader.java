@@ -37,6 +37,7 @@ public final class EffectsReader {
     private final SagaSource source;
     private final Receivers receivers;
     private final Refusals refusals;
+    private final HiddenCode hiddenCode;
     private final List<VariableElement> injected;
     private final List<MethodEffects> resultHandlers;
 
@@ -48,6 +49,7 @@ public final class EffectsReader {
         this.source = source;
         receivers = new Receivers(compilation, saga, source);
         refusals = new Refusals(compilation);
+        hiddenCode = new HiddenCode(compilation, saga);
         injected = ElementFilter.constructorsIn(saga.getEnclosedElements()).stream()
                 .flatMap(each -> provided(each).stream())
                 .toList();
@@ -90,7 +92,9 @@ public final class EffectsReader {
                 traits,
                 Trait.IS_TRANSPARENT,
                 reach == Reach.ACTORS
-                        && !any(methods, each -> each.passesContext() || !each.callsOnlyKnownMethods(accessors)));
+                        && !any(methods, each -> each.passesContext() || !each.callsOnlyKnownMethods(accessors))
+                        && (compilation.defaults() < 3
+                                || methods.stream().allMatch(each -> each.usesOnly(hiddenCode::isAbsentFrom))));
         // The calls that an @OnResult method makes belong to the step too.
         boolean isComplete = !any(methods, each -> each.emits() || each.passesContext())
                 && !(traits.contains(Trait.CALLS) && any(resultHandlers, MethodEffects::usesActors));
@@ -205,13 +209,13 @@ public final class EffectsReader {
         return new MethodEffects(method, source, injected, provided);
     }
 
-    private boolean takesId(ExecutableElement step) {
+    public boolean takesId(ExecutableElement step) {
         return step.getParameters().stream()
                 .flatMap(each -> compilation.classOf(each.asType()).stream())
                 .anyMatch(each -> Compilation.qualifiedName(each).equals(SagaModel.STEP_ID.canonicalName()));
     }
 
-    private static List<VariableElement> provided(ExecutableElement method) {
+    static List<VariableElement> provided(ExecutableElement method) {
         return method.getParameters().stream()
                 .filter(each -> Annotations.has(each, KnownTypes.PROVIDED) && !InertCode.isClock(each.asType()))
                 .map(VariableElement.class::cast)

@@ -55,12 +55,17 @@ final class InertCode {
     /** A record may wrap a client, and an enum may be a singleton that holds one. */
     private static boolean isValue(TypeElement type, Set<TypeElement> seen) {
         if (type.getKind() != ElementKind.RECORD && type.getKind() != ElementKind.ENUM) {
-            return VALUES.matcher(Compilation.qualifiedName(type)).matches();
+            return isLibraryValue(type);
         }
         return !seen.add(type)
                 || ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
                         .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
                         .allMatch(each -> each.getModifiers().contains(Modifier.FINAL) && isValue(each.asType(), seen));
+    }
+
+    /** Returns whether a class is one of the JDK's values, or a logger. */
+    static boolean isLibraryValue(TypeElement type) {
+        return VALUES.matcher(Compilation.qualifiedName(type)).matches();
     }
 
     static boolean isClock(TypeMirror type) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
@@ -161,6 +162,18 @@ final class MethodEffects {
                             || body.is(at, "send") && isDelivery(at - 2)
                             || accessors.contains(body.at(at)) && body.is(at + 2, ")");
                 });
+    }
+
+    /** Returns whether it names only harmless classes, fields and methods, and uses its context only for the commit. */
+    boolean usesOnly(Predicate<Element> isHarmless) {
+        return words().filter(this::startsName)
+                .allMatch(at -> isContext(at)
+                        ? !body.is(at + 1, ".", "::")
+                                || body.is(at + 2, DELIVERIES)
+                                || body.is(at + 2, "call", "emit", "refuse", "self")
+                        : scope.resolve(body, at).stream()
+                                .map(NameScope.Resolved::element)
+                                .allMatch(isHarmless));
     }
 
     boolean isService(int at) {

@@ -1,0 +1,89 @@
+package dev.casty.processor.read.saga;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.SagaModel.Reach;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.TypeHierarchy;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+import javax.lang.model.util.ElementFilter;
+
+/** Determines how a step can take effect from declared types alone, so that moving its code changes nothing. */
+public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
+    private static final List<ClassName> ACTOR_HANDLES = List.of(
+            KnownTypes.ACTOR_REF,
+            KnownTypes.ACTOR_CONTEXT,
+            ClassName.get("dev.casty", "UnionRef"),
+            ClassName.get("dev.casty", "Recipient"),
+            ClassName.get("dev.casty", "ActorSystem"));
+
+    /** Every step may have an external effect. It reaches actors too if a parameter or a field leads to them. */
+    public Reach reach(ExecutableElement step) {
+        var injected = ElementFilter.constructorsIn(saga.getEnclosedElements()).stream()
+                .flatMap(each -> EffectsReader.provided(each).stream());
+        var seen = new HashSet<TypeElement>();
+        boolean reachesActors = leadsToActors(saga, seen)
+                || Stream.concat(step.getParameters().stream(), injected)
+                        .anyMatch(each -> leadsToActors(each.asType(), seen));
+        return reachesActors ? Reach.BOTH : Reach.EXTERNAL;
+    }
+
+    /** Returns whether a step has a {@code @Provided} parameter that is neither a clock nor a plain value. */
+    public boolean takesService(ExecutableElement step) {
+        return EffectsReader.provided(step).stream()
+                .map(Element::asType)
+                .anyMatch(each -> !InertCode.isValue(each)
+                        || compilation
+                                .classOf(each)
+                                .filter(DeclaredEffectsReader::hasOperations)
+                                .isPresent());
+    }
+
+    /** A record or an enum can be a client although it holds only values, such as a URL. */
+    private static boolean hasOperations(TypeElement type) {
+        var accessors = type.getRecordComponents().stream()
+                .map(each -> each.getSimpleName().toString())
+                .toList();
+        return !InertCode.isLibraryValue(type)
+                && ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                        .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+                        .map(each -> each.getSimpleName().toString())
+                        .anyMatch(each -> !accessors.contains(each) && !each.matches("equals|hashCode|toString"));
+    }
+
+    /** An unresolved class counts, because refs and contexts are yet to be generated. */
+    private boolean leadsToActors(TypeMirror type, Set<TypeElement> seen) {
+        return switch (type.getKind()) {
+            case ARRAY -> leadsToActors(((ArrayType) type).getComponentType(), seen);
+            case WILDCARD ->
+                Stream.ofNullable(((WildcardType) type).getExtendsBound()).anyMatch(each -> leadsToActors(each, seen));
+            case DECLARED, ERROR ->
+                compilation.classOf(type).map(each -> leadsToActors(each, seen)).orElse(true)
+                        || ((DeclaredType) type)
+                                .getTypeArguments().stream().anyMatch(each -> leadsToActors(each, seen));
+            default -> false;
+        };
+    }
+
+    private boolean leadsToActors(TypeElement type, Set<TypeElement> seen) {
+        if (!seen.add(type) || Compilation.qualifiedName(type).startsWith("java.")) {
+            return false;
+        }
+        var fields = ElementFilter.fieldsIn(type.getEnclosedElements());
+        return ACTOR_HANDLES.stream().anyMatch(TypeHierarchy.of(type)::contains)
+                || fields.stream().anyMatch(each -> leadsToActors(each.asType(), seen))
+                || leadsToActors(type.getSuperclass(), seen)
+                || type.getPermittedSubclasses().stream().anyMatch(each -> leadsToActors(each, seen));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.casty.processor;
+
+import static dev.casty.processor.SagaSchemaTest.saga;
+import static dev.casty.processor.SchemaModule.UPDATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With version 3 of the defaults, a saga follows its declarations and not the bodies of its methods. */
+class SagaContractTest {
+    private static final String V2 = "-Acasty.defaults=2";
+    private static final String V3 = "-Acasty.defaults=3";
+
+    private static final Pattern PROPERTY = Pattern.compile(
+            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|receivers|withTransaction|pointOfNoReturn|transactional)");
+
+    private static final String SALE = """
+        @Saga(refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
+            Sale(int number) {}
+            @Start void begin(Ping ping) {}
+            @OnResult(Till.class) void paid(Till.Pay pay, dev.casty.Result<Void> result) {}
+            void nothing() {}
+            %s
+        }
+        @Actor @Durable @Keyed("till") final class Till {
+            record Pay(long cents) {}
+            Till(int number) {}
+            @On void pay(Pay pay) {}
+        }
+        class Bank { static long pay() { return 1; } }
+        record Client(String url) { void pay() {} }
+        record Route(List<TillRef> tills) {}
+        class Base<T> { T value; }
+        class Gateway extends Base<dev.casty.ActorSystem> {}
+        """;
+
+    @TempDir
+    Path temp;
+
+    private String properties(String members) {
+        var compiled = new SchemaModule(temp).compile(SALE.formatted(members), V3, UPDATE);
+        assertThat(compiled.errors()).isEmpty();
+        return PROPERTY.matcher(compiled.generated().getOrDefault("shop/SaleSaga.java", ""))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a b, a",
+        "a:optional b, a",
+        "a go:optional, a",
+        "a:pointOfNoReturn:when=isBig b:when=isBig c, b",
+        "a:pointOfNoReturn:retired b c, b"
+    })
+    void aStepThatALaterFailureCouldLeaveBehindIsRejected(String steps, String rejected) {
+        assertThat(new SchemaModule(temp).check(saga(steps), V3, UPDATE))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0777] " + rejected + " has", "undo = ", "pointOfNoReturn = true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a:undo b:undo c:retired d e:optional f:optional",
+        "a:pointOfNoReturn:when=isBig b:pointOfNoReturn c d:optional go"
+    })
+    void otherStepsNeedNoUndoMethod(String steps) {
+        assertThat(new SchemaModule(temp).check(saga(steps), V3, UPDATE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        @Step(undo = "nothing") void a(dev.casty.saga.StepId id) {}       | BOTH EXTERNAL requests
+        @Step(trustRefusal = true) void a(dev.casty.saga.StepId id) {}    | EXTERNAL pointOfNoReturn
+        @Step(optional = true) void a(SaleContext ctx) {}                 | BOTH
+        Route route; @Step void a() {}                                    | BOTH pointOfNoReturn
+        @Step void a(@Provided Gateway gateway) {}                        | BOTH pointOfNoReturn
+        @Step(pointOfNoReturn = true) void a(@Provided Client client) {}  | EXTERNAL requests pointOfNoReturn
+        @Step(pointOfNoReturn = true) void a(@Provided Till.Pay fee) {}   | EXTERNAL pointOfNoReturn
+        """)
+    void declarationsDetermineTheGeneratedStep(String members, String expected) {
+        assertThat(properties(members)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Bank.pay();", "extracted();", "order.execute();"})
+    void inlineExtractedAndHiddenBodiesGenerateTheSameStep(String body) {
+        var members = """
+            record Order() { void execute() { Bank.pay(); } }
+            Order order;
+            private void extracted() { Bank.pay(); }
+            @Step void a() { %s }
+            """;
+
+        assertThat(properties(members.formatted(body))).isEqualTo("EXTERNAL pointOfNoReturn");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''                                                   | order.cents()        | BOTH transactional
+        long execute() { return Bank.pay(); }                | order.execute()      | BOTH
+        public long cents() { return Bank.pay(); }           | order.cents()        | BOTH
+        Order { Bank.pay(); }                                | new Order(1).cents() | BOTH
+        public String toString() { return "" + Bank.pay(); } | "" + order           | BOTH
+        """)
+    void aStepIsTransactionalOnlyIfItsRecordsHideNoCode(String code, String use, String expected) {
+        var members = """
+            record Order(long cents) { %s }
+            Order order;
+            @Step(optional = true) void a(SaleContext ctx) {
+                var used = %s;
+                ctx.call(TillRef.of(ctx, 1), new Till.Pay(1));
+            }
+            """;
+
+        assertThat(properties(members.formatted(code, use))).isEqualTo(expected);
+    }
+
+    @Test
+    void obsoleteWarningsAreNotReported() {
+        var source = SALE.formatted("""
+            @Step(undo = "refund") void a(SaleContext ctx) {
+                for (int till = 0; till < 2; till++) TillRef.of(ctx, till).ask(new Till.Pay(1));
+            }
+            void refund(SaleContext ctx) { ctx.call(TillRef.of(ctx, 1), new Till.Pay(-1)); }
+            @Step void b(SaleContext ctx, dev.casty.saga.StepId id, @Provided Bank bank) { refund(ctx); }
+            """);
+
+        assertThat(new SchemaModule(temp).remarks(source, V2, UPDATE))
+                .filteredOn(each -> each.contains("[CASTY-0775]"))
+                .hasSize(2);
+        assertThat(new SchemaModule(temp).remarks(source, V3, UPDATE)).noneMatch(each -> each.contains("0775"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b:undo c d, a:undo b:undo c:undo d", "a b:undo c d, a:pointOfNoReturn b:undo c d", "a, a"})
+    void anUpgradePassesTheSchemaGateAndADowngradeIsReported(String before, String after) {
+        var module = new SchemaModule(temp);
+        assertThat(module.check(saga(before), V2, UPDATE)).isEmpty();
+
+        assertThat(module.check(saga(after), V3, UPDATE)).isEmpty();
+        assertThat(module.check(saga(after), V3)).isEmpty();
+        assertThat(module.remarks(saga(after), V2))
+                .anyMatch(each -> each.contains("[CASTY-0233]") && each.contains("written for version 3"));
+    }
+
+    @Test
+    void aChangedBodyOfASharedConditionIsOnlyAWarning() {
+        var module = new SchemaModule(temp);
+        var source = saga("a:undo:when=isHuge go b:when=isHuge");
+        assertThat(module.check(source, V3, UPDATE)).isEmpty();
+
+        assertThat(module.remarks(source.replace("5000", "6000"), V3))
+                .anyMatch(each -> each.contains("WARNING: [CASTY-0776]"));
+    }
+}
