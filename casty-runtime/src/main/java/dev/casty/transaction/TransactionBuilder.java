@@ -44,6 +44,10 @@ public interface TransactionBuilder {
      * other message in the meantime. Any exception from the block or from one of its asks aborts the transaction, even if the
      * block catches the latter. A declared refusal and the block's own exception are thrown as they are.
      *
+     * <p>A query on the block's thread (a view, {@code find}, {@code all} or {@code history}) first holds all
+     * participants. It sees everything that they have committed, but not this transaction's changes. Other actors may
+     * change at any time.
+     *
      * @throws TransactionAbortedException if nothing has changed, for any other reason
      * @throws TransactionInDoubtException if the transaction may have been committed. No other exception leaves that open
      * @throws dev.casty.RequestConflictException if the id belongs to a transaction with other asks

@@ -20,11 +20,15 @@ public final class TransactionBlock {
     /** A simulation may run another task on a thread that waits. */
     private final @Nullable Task task = Runner.currentTask();
 
-    private TransactionBlock() {}
+    private final Runnable holdParticipants;
 
-    public static void enter() {
+    private TransactionBlock(Runnable holdParticipants) {
+        this.holdParticipants = holdParticipants;
+    }
+
+    public static void enter(Runnable holdParticipants) {
         isInUse = true;
-        CURRENT.set(new TransactionBlock());
+        CURRENT.set(new TransactionBlock(holdParticipants));
     }
 
     public static void leave() {
@@ -32,8 +36,25 @@ public final class TransactionBlock {
     }
 
     public static boolean isRunning() {
+        return current() != null;
+    }
+
+    private static @Nullable TransactionBlock current() {
         var block = isInUse ? CURRENT.get() : null;
-        return block != null && block.task == Runner.currentTask();
+        return block != null && block.task == Runner.currentTask() ? block : null;
+    }
+
+    /**
+     * Must precede every query that reads stored state. In a block, it waits until all participants are held, so that
+     * their earlier changes are stored and no others follow until the transaction ends.
+     *
+     * @throws dev.casty.transaction.TransactionAbortedException if a participant can't be held
+     */
+    public static void beforeQuery() {
+        var block = current();
+        if (block != null) {
+            block.holdParticipants.run();
+        }
     }
 
     /** Throws if a block starts an effect that an abort wouldn't discard. The action completes "must not". */

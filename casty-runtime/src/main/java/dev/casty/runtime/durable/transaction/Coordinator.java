@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +124,7 @@ final class Coordinator implements TransactionTarget {
 
     private <T extends @Nullable Object> T inBlock(Function<Transaction, T> block) {
         isInBlock = true;
-        TransactionBlock.enter();
+        TransactionBlock.enter(this::holdForQuery);
         try {
             return block.apply(this);
         } finally {
@@ -142,14 +143,29 @@ final class Coordinator implements TransactionTarget {
         } else if (doom != null) {
             throw doom;
         }
+        return outsideBlock(() -> askInOrder(find(participant), message));
+    }
+
+    /** A doomed transaction commits no change, so its block may query without waiting, as for an error message. */
+    private void holdForQuery() {
+        if (doom == null) {
+            outsideBlock(() -> {
+                holdAll(participants);
+                return null;
+            });
+        }
+    }
+
+    /** Lifts the block's restrictions for the coordinator's own requests, whose failure dooms the transaction. */
+    private @Nullable Object outsideBlock(Supplier<@Nullable Object> requests) {
         TransactionBlock.leave();
         try {
-            return askInOrder(find(participant), message);
+            return requests.get();
         } catch (RuntimeException e) {
             doom = e;
             throw e;
         } finally {
-            TransactionBlock.enter();
+            TransactionBlock.enter(this::holdForQuery);
         }
     }
 
@@ -185,8 +201,8 @@ final class Coordinator implements TransactionTarget {
         }
     }
 
-    private void holdAll(List<Enlistment> lower) {
-        for (var each : lower) {
+    private void holdAll(List<Enlistment> inKeyOrder) {
+        for (var each : inKeyOrder) {
             if (!each.isHeld()) {
                 require(each.perform(new Step.Wait()));
             }

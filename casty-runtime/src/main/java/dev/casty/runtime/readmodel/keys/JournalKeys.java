@@ -3,6 +3,7 @@ package dev.casty.runtime.readmodel.keys;
 import dev.casty.journal.Entry;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.durable.inspection.ReservedFields;
 import dev.casty.runtime.durable.inspection.StateCursor;
 import dev.casty.runtime.durable.inspection.StoredState;
@@ -42,6 +43,7 @@ public record JournalKeys(
 
     @Override
     public boolean hasState(String name) {
+        TransactionBlock.beforeQuery();
         return isState.test(reads.await(journal.readAsync(scope + name)).entries());
     }
 
@@ -56,6 +58,7 @@ public record JournalKeys(
 
     @Override
     public Supplier<@Nullable List<String>> pages() {
+        TransactionBlock.beforeQuery(); // a parallel stream may read its pages on other threads
         return new Supplier<>() {
             private StateCursor cursor = start();
 
@@ -64,6 +67,7 @@ public record JournalKeys(
                 if (cursor.isAtEnd()) {
                     return null;
                 }
+                TransactionBlock.beforeQuery();
                 var step = reads.await(cursor.next());
                 step.states().values().removeIf(isState.negate());
                 cursor = step.rest();

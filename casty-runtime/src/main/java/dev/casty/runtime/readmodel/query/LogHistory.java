@@ -1,6 +1,7 @@
 package dev.casty.runtime.readmodel.query;
 
 import dev.casty.query.Page;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.ActorType;
@@ -21,6 +22,7 @@ record LogHistory(LogStore log, EventDecoding decoding, ActorType<?, ?> type, St
         PageToken.requireSize(size);
         var query = "history " + isReversed + " " + emitter;
         long after = token.isEmpty() ? 0 : PageToken.parse(query, token, parts -> Long.valueOf(parts.getFirst()));
+        TransactionBlock.beforeQuery();
         var found = log.history(emitter, after, isReversed, size + 1);
         var records = found.subList(0, Math.min(size, found.size()));
         boolean isLast = found.size() <= size

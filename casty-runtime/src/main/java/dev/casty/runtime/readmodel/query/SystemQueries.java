@@ -6,6 +6,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.query.Page;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.durable.spec.StorageSupport;
 import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -113,7 +114,7 @@ public final class SystemQueries implements QuerySource {
         PageToken.requireSize(size);
         var query = describe(view, selection);
         var after = token.isEmpty() ? null : PageToken.parse(query, token, parts -> cursor(view, selection, parts));
-        var found = views(key.type()).select(new ViewStore.Request(key, selection, rows, maxWait), after, size + 1);
+        var found = views(key.type()).select(beginQuery(key, selection), after, size + 1);
         var items = new ArrayList<Map.Entry<String, T>>();
         for (var each : found.subList(0, Math.min(size, found.size()))) {
             if (each.values() != null) {
@@ -153,7 +154,12 @@ public final class SystemQueries implements QuerySource {
 
     @Override
     public long viewCount(KeyType<?> key, ViewSelection selection) {
-        return views(key.type()).count(new ViewStore.Request(key, selection, rows, maxWait));
+        return views(key.type()).count(beginQuery(key, selection));
+    }
+
+    private ViewStore.Request beginQuery(KeyType<?> key, ViewSelection selection) {
+        TransactionBlock.beforeQuery();
+        return new ViewStore.Request(key, selection, rows, maxWait);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,56 @@ abstract class TransactionContract {
             app.account(7).ask(new Credit(1));
             app.restart().run();
             assertThat(app.balances(1, 2, 3, 7)).containsExactly(115L, 100L, 65L, 21L);
+        });
+    }
+
+    @Test
+    void aQuerySeesEverythingThatTheParticipantsHaveHandled() {
+        test(app -> {
+            List<IntPredicate> queries = List.of(
+                    number -> AccountRef.view(app.system()).balance(number).count() == 1,
+                    number -> AccountRef.view(app.system()).balance(number).stream()
+                                    .count()
+                            == 1,
+                    number -> AccountRef.find(app.system(), number).isPresent(),
+                    number -> AccountRef.all(app.system()).anyMatch(app.account(number)::equals),
+                    number -> !bookings(app, number).isEmpty());
+            for (var query : queries) {
+                int number = 10 + queries.indexOf(query);
+                over(app, 1, number).run(tx -> assertThat(query.test(number)).isFalse());
+
+                app.account(number).send(new Credit(number));
+
+                over(app, 1, number).run(tx -> assertThat(query.test(number)).isTrue());
+            }
+        });
+    }
+
+    @Test
+    void aRepetitionWhoseQueryLeadsToOtherAsksChangesNothing() {
+        test(app -> {
+            Runnable welcome = () -> over(app, 7, 8).once("welcome").run(tx -> {
+                int number = AccountRef.find(app.system(), 7).isEmpty() ? 7 : 8;
+                app.account(number).within(tx).ask(new Credit(5));
+            });
+            welcome.run();
+
+            assertThatThrownBy(welcome::run).isInstanceOf(RequestConflictException.class);
+            assertThat(app.balances(7, 8)).containsExactly(5L, 0L);
+        });
+    }
+
+    @Test
+    void aBlockWithAQueryCanBeRepeatedAndSeesOnlyCommittedChanges() {
+        test(app -> {
+            Function<Transaction, Long> block = tx -> {
+                transfer(app, 1, 2, 10).apply(tx);
+                return AccountRef.view(app.system()).balance(110).count();
+            };
+
+            assertThat(over(app, 1, 2, 3).once("pay").call(block)).isZero();
+            assertThat(over(app, 1, 2, 3).once("pay").call(block)).isOne();
+            assertThat(app.balances(1, 2)).containsExactly(90L, 110L);
         });
     }
 
