@@ -72,9 +72,9 @@ public final class LoadedState {
         decode(entries).restore(other);
     }
 
-    /** Returns the names of the stored fields that the class lacks. */
-    public List<String> unknownFields() {
-        return tracker == null ? List.of() : tracker.unknownFields();
+    /** See {@link StateTracker#unknownValues}. */
+    public List<String> unknownValues() {
+        return tracker == null ? List.of() : tracker.unknownValues();
     }
 
     /** See {@link StateTracker#originalFields}. */

@@ -112,9 +112,9 @@ public final class StateTracker<A> {
         return new InitialValues<>(state);
     }
 
-    /** Returns the names of the stored fields that the class lacks, and that snapshots keep. */
-    public List<String> unknownFields() {
-        return state.unknown.unknownFields(state.type);
+    /** Describes the stored values that the class lacks, and that snapshots keep. */
+    public List<String> unknownValues() {
+        return state.unknown.describe(state.type);
     }
 
     /** Returns the names of the fields whose stored values are kept because reverting doesn't restore them. */

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 record UnknownData(SortedMap<String, StoredField> fields) {
     static final UnknownData NONE = new UnknownData(new TreeMap<>());
 
+    private static final byte[] ENCODED_NULL = {(byte) 0xc0};
+
     /** Selects what has to be kept of the stored fields that the class lacks, or has with another type. */
     static UnknownData among(Map<String, StoredField> stored, StateType<?> type) {
         var kept = new TreeMap<>(stored);
@@ -75,6 +77,14 @@ record UnknownData(SortedMap<String, StoredField> fields) {
     List<String> unknownFields(StateType<?> type) {
         return fields.keySet().stream()
                 .filter(each -> signature(each, type) == null)
+                .toList();
+    }
+
+    /** Describes the unknown fields that are not null, and the fields that have unknown components. */
+    List<String> describe(StateType<?> type) {
+        return fields.entrySet().stream()
+                .filter(each -> !Arrays.equals(each.getValue().whole(), ENCODED_NULL))
+                .map(each -> (signature(each.getKey(), type) == null ? "" : "a part of ") + label(each.getKey(), type))
                 .toList();
     }
 

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An erasure removes what is stored as sensitive and nothing else, whichever release runs it. */
 @Slow
@@ -111,5 +113,43 @@ class OtherReleaseTest {
     @Test
     void aReleaseWithoutTheLog() throws IOException {
         assertErasedBy(Application.compile(folder, EARLIER.formatted(""), FORGET));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', the field phone", "phone, '', a part of the field home", "phone, street, []"})
+    void anErasureIsIncompleteUntilRemovedValuesAreDropped(String field, String component, String problems)
+            throws IOException {
+        var first = Application.compile(folder, """
+            @Actor @Durable @Keyed("client")
+            final class Client {
+                record Home(String country, String street) {}
+                String phone;
+                String fax = "none";
+                Home home;
+                Client(String id) {}
+                @On void on(Home moved) { home = moved; phone = moved.street(); fax = null; }
+            }
+            """, """
+            case "move" -> { ClientRef.of(system, "1").ask(new Client.Home("NL", words[1])); yield ""; }
+            """);
+        var second = Application.compile(folder, """
+            @Actor @Durable @Keyed("client") %s
+            final class Client {
+                %s record Home(String country) {}
+                Home home;
+                Client(String id) {}
+                @On void on(Home moved) { home = moved; }
+            }
+            """.formatted(dropped(field), dropped(component)), """
+            case "erase" -> system.inspector().operations().erase(ClientRef.of(system, "1").path()).join().problems();
+            """);
+        run(first, "move " + NAME);
+
+        assertThat(run(second, "erase")).contains(problems);
+        assertThat(Markers.in(schema).isEmpty()).isEqualTo(problems.equals("[]"));
+    }
+
+    private static String dropped(String name) {
+        return name.isEmpty() ? "" : "@Dropped(\"" + name + "\")";
     }
 }

@@ -153,19 +153,28 @@ public final class Erasure implements Rewrite {
                 && activation.type().key() == null) {
             activation.storeSpec();
         }
-        var originals =
-                parts.isDeleted() ? List.of() : activation.persistence.state().originalFields();
-        if (!originals.isEmpty()) {
-            problems.add("the fields " + originals + " keep original values that the @Revert method can't restore. If"
-                    + " those are personal data, mark them @Sensitive in the migration's old record, and erase again");
+        if (!parts.isDeleted()) {
+            findKeptValues();
         }
         reportKept(pending.countDeadLetters());
     }
 
+    /** Finds the values that stay stored for another release, and that no handler could clear. */
+    private void findKeptValues() {
+        var originals = activation.persistence.state().originalFields();
+        if (!originals.isEmpty()) {
+            problems.add("the fields " + originals + " keep original values that the @Revert method can't restore. If"
+                    + " those are personal data, mark them @Sensitive in the migration's old record, and erase again");
+        }
+        var unknown = activation.persistence.state().unknownValues();
+        if (!unknown.isEmpty()) {
+            problems.add("it has kept values that this release doesn't know: " + String.join(", ", unknown)
+                    + ". Discard them with @Dropped if they were removed, or deploy the release that has them,"
+                    + " and erase again");
+        }
+    }
+
     private void reportKept(int deadLetters) {
-        var fields = activation.parts.isDeleted()
-                ? List.of()
-                : activation.persistence.state().unknownFields();
         if (deadLetters > 0) {
             warn(
                     "The erasure of {} has kept {} dead letters without a @Sensitive component. They are"
@@ -173,12 +182,6 @@ public final class Erasure implements Rewrite {
                     deadLetters);
         }
         problems.forEach(each -> warn("The erasure of {} is incomplete: {}", each));
-        if (!fields.isEmpty()) {
-            warn(
-                    "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
-                            + " not @Sensitive. If they were removed, discard them with @Dropped",
-                    fields);
-        }
     }
 
     private void warn(String format, Object detail) {
