@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryStamp;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
@@ -164,6 +165,19 @@ final class JournalAppender {
     /** Returns the size of the largest entry that the journal takes. */
     int maxEntryBytes() {
         return journal.maxPayloadBytes(key);
+    }
+
+    /**
+     * Returns the size of the replies to {@code once} requests that a new tombstone keeps. The rest of an entry is left
+     * for the ids, the pending effects and the first state of the next incarnation.
+     */
+    long maxTombstoneReplyBytes() {
+        return Math.max(RequestTable.MIN_TOMBSTONE_REPLY_BYTES, isStaging() ? 0 : maxEntryBytes() / 4);
+    }
+
+    /** Whether entries go to a transaction, which must fit into a message or into a batch of a file journal. */
+    boolean isStaging() {
+        return stage != null;
     }
 
     /** Thread-safe, so that coalesced changes are stamped only once, when they are written. */

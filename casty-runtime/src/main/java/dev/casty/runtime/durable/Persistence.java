@@ -290,6 +290,7 @@ public final class Persistence {
         current.parts().forgetInitialValues();
         current.parts().accept();
         current.parts().delete(tombstoneData.isPermanent(), tombstoneData.storedSpec());
+        current.parts().limitReplies(appender.maxTombstoneReplyBytes());
         if (rewrite != null) {
             rewrite.apply();
         }

@@ -131,6 +131,9 @@ final class StateWriter {
 
     /** Replaces a tombstone by a snapshot, with which replicas also store the new incarnation's spec. */
     private void beginIncarnation(StateTracker<Object> state, Object instance, ChangeEntry first) {
+        if (appender.isStaging()) {
+            state.parts().limitReplies(appender.maxTombstoneReplyBytes());
+        }
         state.parts().beginIncarnation(appender.actor()::encodeSpec);
         replace(state, state.snapshot(instance).get(), first.queryable());
     }

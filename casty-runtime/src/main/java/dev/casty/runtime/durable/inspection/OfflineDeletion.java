@@ -5,6 +5,7 @@ import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredReply;
 import java.time.Duration;
@@ -61,6 +62,7 @@ public final class OfflineDeletion {
         parts.delete(
                 descendantHasWork && !isChild,
                 isChild ? parts.activationRecord().bytes() : null);
+        parts.limitReplies(RequestTable.MIN_TOMBSTONE_REPLY_BYTES); // a cluster's limit for entries is not stored
         return parts.isExpiredTombstone()
                 ? new Entry(Entry.Kind.DELETION, new byte[0])
                 : new Entry(Entry.Kind.SNAPSHOT, tombstone());

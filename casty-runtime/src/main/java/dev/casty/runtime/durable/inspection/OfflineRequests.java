@@ -81,6 +81,7 @@ public final class OfflineRequests {
      */
     public static Entry tombstone(List<RequestRow> rows, boolean isShared) {
         var parts = partsWith(rows);
+        parts.accept();
         parts.delete(false, null);
         var entry = new Entry(Entry.Kind.SNAPSHOT, encode(parts::snapshot, WakeTime.NEVER));
         return isShared ? EntryConverter.convert(entry, Layout.CLUSTER) : entry;

@@ -42,10 +42,8 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     private static final int OWN_PARTS = 3;
 
-    /**
-     * The size of the replies to {@code once} requests that a tombstone keeps, which replicas must be able to store.
-     */
-    private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
+    /** The size of the replies to {@code once} requests that a tombstone keeps even where entries must be small. */
+    public static final long MIN_TOMBSTONE_REPLY_BYTES = 1 << 20;
 
     private static final StoredReply DISCARDED = StoredReply.none("");
     static final StoredReply ERASED = StoredReply.none(RequestStatus.ERASED);
@@ -237,12 +235,6 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             var oldest = Objects.requireNonNull(get(withReply.getFirst()), "request");
             edit(oldest.key(), oldest.answered(DISCARDED, oldest.expiresMillis()));
         }
-    }
-
-    /** Reduces the table to what a tombstone keeps. */
-    void limitForTombstone() {
-        limitReplies(TOMBSTONE_REPLY_BYTES);
-        accept(); // the tombstone is a snapshot
     }
 
     /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */

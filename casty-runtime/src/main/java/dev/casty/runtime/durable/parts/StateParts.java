@@ -250,10 +250,15 @@ public final class StateParts {
         if (hasCalls()) {
             calls().orphanAll();
         }
-        if (hasRequests()) {
-            requests().limitForTombstone();
-        }
         tombstone().delete(permanently, outbox().sequences());
+    }
+
+    /** Discards the oldest replies to {@code once} requests beyond a size. A snapshot must follow. */
+    public void limitReplies(long maxBytes) {
+        if (hasRequests()) {
+            requests().limitReplies(maxBytes);
+            requests().accept();
+        }
     }
 
     /**

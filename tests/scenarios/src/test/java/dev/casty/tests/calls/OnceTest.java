@@ -151,7 +151,7 @@ class OnceTest {
                 .isInstanceOf(NoReplyException.class)
                 .hasMessageContaining("it was handled, but its reply was discarded");
         approver.ask(new Approver.Decide(Approver.Decision.RESIGN));
-        assertThatThrownBy(() -> approver.once("id 6").ask(quote)).hasMessageContaining("its reply was discarded");
+        assertThat(approver.once("id 1").ask(quote)).hasSize(quote.length());
     }
 
     @Test
