@@ -15,7 +15,7 @@ final class Optionals {
     static <T> void write(Packer out, Optional<T> value, Codec<T> codec) {
         out.enterArray(value.isPresent() ? 1 : 0);
         if (value.isPresent()) {
-            codec.write(out, value.get());
+            out.packNullable(value.get(), codec);
         }
         out.leave();
     }

@@ -3,6 +3,7 @@ package dev.casty.codec;
 import io.netty.buffer.ByteBuf;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class Packer {
     private boolean isErasing;
     private boolean hasErased;
     private @Nullable Consumer<Object> nested;
+    private @Nullable BiConsumer<Object, Codec<Object>> visitor;
     private UnaryOperator<BigDecimal> decimals = UnaryOperator.identity();
 
     /**
@@ -119,6 +121,26 @@ public final class Packer {
     public Packer reportingNested(Consumer<Object> callback) {
         nested = callback;
         return this;
+    }
+
+    /**
+     * Makes {@link #packNullable} pass each value and its codec to a callback instead of writing it, and returns this
+     * packer. For use by the runtime.
+     *
+     * @hidden
+     */
+    public Packer visiting(BiConsumer<Object, Codec<Object>> callback) {
+        visitor = callback;
+        return this;
+    }
+
+    /**
+     * Returns whether generated code got a codec from the application. For use by the runtime.
+     *
+     * @hidden
+     */
+    public static boolean isCustom(Codec<?> codec) {
+        return codec instanceof CheckedCodec;
     }
 
     void beforeCollection(Object collection) {
@@ -367,11 +389,14 @@ public final class Packer {
     }
 
     /** Writes a value with the given codec, or nil if the value is null. */
+    @SuppressWarnings("unchecked") // the visitor uses the codec only for values of its type
     public <T> void packNullable(@Nullable T value, Codec<T> codec) {
         if (value == null) {
             packNil();
-        } else {
+        } else if (visitor == null) {
             codec.write(this, value);
+        } else {
+            visitor.accept(value, (Codec<Object>) codec);
         }
     }
 

@@ -67,6 +67,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     private boolean hasNewEdits;
     private boolean hasOrderMark;
     private boolean isSortedByRecovery;
+    private boolean isOrderedByRecovery;
     private boolean refillsInPlace;
 
     private record Comparison(FieldChange change, Elements next, int mutations) {}
@@ -119,7 +120,15 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var contents = contents(actor);
         hasLegacyEdits = contents.hasLegacyEdits();
         isSortedByRecovery = contents.isSorted();
+        var initial = contents.collection();
+        isOrderedByRecovery =
+                isSortedByRecovery || initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED;
         collection = null;
+    }
+
+    /** Whether recovery gives the field a sort order or an eviction rule. */
+    boolean isOrderedByRecovery() {
+        return isOrderedByRecovery;
     }
 
     @Override
