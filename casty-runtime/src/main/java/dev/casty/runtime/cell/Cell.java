@@ -50,6 +50,7 @@ import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.TurnHost;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.fields.InitialValues;
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
@@ -796,6 +797,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public @Nullable StoredCopies storedCopies() {
         return environment().storedCopies();
+    }
+
+    @Override
+    public void audit(StateTracker<Object> state, Object instance) {
+        state.audit(environment().stateAudits(), instance, behaviors());
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
+import dev.casty.runtime.durable.fields.StateAudits;
 import dev.casty.runtime.durable.transaction.Holds;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -116,6 +117,8 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns the holds that transactions have on this system's actors. */
     Holds holds();
+
+    StateAudits stateAudits();
 
     /** Needed only if processes take turns at the journal. */
     Revalidation revalidation();

@@ -6,6 +6,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.durable.fields.InitialValues;
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,9 @@ public interface PersistentActor {
 
     /** Called within the deleting handler's change, just before the state is deleted. */
     TombstoneData beforeDeletion();
+
+    /** Called after a change, to report values that recovery would not restore. */
+    default void audit(StateTracker<Object> state, Object instance) {}
 
     /** Called for each entry that earlier releases would refuse. */
     void uses(MarkedFeature feature);

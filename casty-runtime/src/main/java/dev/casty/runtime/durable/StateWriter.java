@@ -47,6 +47,7 @@ final class StateWriter {
             }
             return;
         }
+        appender.actor().audit(state, instance);
         if (state.isDeleted()) {
             beginIncarnation(state, instance, changes);
             return;

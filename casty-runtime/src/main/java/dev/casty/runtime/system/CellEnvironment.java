@@ -33,6 +33,7 @@ import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.durable.effects.stream.EventStreams;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
+import dev.casty.runtime.durable.fields.StateAudits;
 import dev.casty.runtime.durable.layout.StoredPaths;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.durable.transaction.Holds;
@@ -73,6 +74,7 @@ final class CellEnvironment implements Environment {
     private final Dispatcher dispatcher;
     private final SystemListeners listeners;
     private final EventBus events;
+    private final StateAudits stateAudits;
     private final TopLevelActors actors;
     private final SystemShutdown shutdown;
     private final @Nullable OpenJournal journal;
@@ -116,6 +118,7 @@ final class CellEnvironment implements Environment {
         events = new EventBus(config.name(), platform.clock(), platform.scheduler(), platform.callbacks(), listeners);
         shutdown = new SystemShutdown(config, platform, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
+        stateAudits = new StateAudits(events.hazards(), platform.isProduction());
         spawner = new TopLevelSpawner(this, actors, shutdown);
         var gate = new WakeUpGate(
                 platform.clock(),
@@ -177,6 +180,11 @@ final class CellEnvironment implements Environment {
 
     Transactions transactions() {
         return transactions;
+    }
+
+    @Override
+    public StateAudits stateAudits() {
+        return stateAudits;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.limit.Limits;
+import dev.casty.runtime.durable.fields.StateAudits;
 import dev.casty.runtime.durable.transaction.Holds;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -109,6 +110,11 @@ abstract class StubEnvironment implements Environment {
     @Override
     public Limits limits() {
         throw new UnsupportedOperationException("this environment does not support @Limit");
+    }
+
+    @Override
+    public StateAudits stateAudits() {
+        return new StateAudits(eventBus().hazards(), false);
     }
 
     @Override

@@ -176,6 +176,11 @@ public final class StateTracker<A> {
         return changes != null && changes.needsEntry();
     }
 
+    /** Offers a state that has just changed for an audit. */
+    public void audit(StateAudits audits, A actor, List<Behavior> stack) {
+        audits.afterChange(state, actor, stack);
+    }
+
     /** Re-encodes the last handler's changes as a separate entry, after coalescing has failed. */
     public ChangeEntry withoutPending(ChangeEntry coalesced) {
         var own = coalesced.own();
