@@ -7,7 +7,6 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -118,11 +117,6 @@ public record ShardAssignment(
     }
 
     private static List<Long> readStores(ByteBuf in) {
-        int count = Primitives.readByte(in);
-        var stores = new ArrayList<Long>(count);
-        for (int at = 0; at < count; at++) {
-            stores.add(Primitives.readLong(in));
-        }
-        return stores;
+        return Primitives.readList(in, Primitives.readByte(in), Primitives::readLong);
     }
 }

@@ -114,10 +114,6 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
             throw new MalformedException(
                     "expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
         }
-        var list = new ArrayList<T>(size);
-        for (int i = 0; i < size; i++) {
-            list.add(element.apply(in));
-        }
-        return List.copyOf(list);
+        return List.copyOf(Primitives.readList(in, size, element));
     }
 }

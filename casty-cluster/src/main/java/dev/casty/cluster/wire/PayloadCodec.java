@@ -4,7 +4,6 @@ import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes and decodes length-prefixed byte arrays and journal entries. Input is untrusted. */
@@ -57,11 +56,7 @@ public final class PayloadCodec {
 
     public static List<Entry> readEntries(ByteBuf in) {
         int count = Primitives.readVarint(in, in.readableBytes());
-        var entries = new ArrayList<Entry>(Math.min(count, 1024));
-        for (int i = 0; i < count; i++) {
-            entries.add(readEntry(in));
-        }
-        return entries;
+        return Primitives.readList(in, count, PayloadCodec::readEntry);
     }
 
     /** Returns an upper bound for the encoded size of the entries. */

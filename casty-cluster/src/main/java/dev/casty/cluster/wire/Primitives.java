@@ -5,12 +5,16 @@ import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /** Reads and writes the basic values of the wire protocol: varints, strings and peers. All reads are bounds-checked. */
 public final class Primitives {
     private static final int MAX_VARINT_BYTES = 10;
     private static final int SEVEN_BITS = 0x7f;
     private static final int MORE = 0x80;
+    private static final int MAX_INITIAL_CAPACITY = 1024;
 
     private Primitives() {}
 
@@ -73,6 +77,15 @@ public final class Primitives {
             throw new MalformedException("expected a byte, found the end of the input");
         }
         return in.readUnsignedByte();
+    }
+
+    /** Reads this many elements. The list grows as they are read, because the count may be corrupt. */
+    public static <T> List<T> readList(ByteBuf in, int count, Function<ByteBuf, T> element) {
+        var list = new ArrayList<T>(Math.min(count, MAX_INITIAL_CAPACITY));
+        for (int i = 0; i < count; i++) {
+            list.add(element.apply(in));
+        }
+        return list;
     }
 
     public static void writePeer(ByteBuf out, Peer peer) {

@@ -1,6 +1,7 @@
 package dev.casty.cluster.wire;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
+import static dev.casty.cluster.wire.Primitives.readList;
 import static dev.casty.cluster.wire.Primitives.readLong;
 import static dev.casty.cluster.wire.Primitives.readPeer;
 import static dev.casty.cluster.wire.Primitives.readVarint;
@@ -109,11 +110,7 @@ public final class SwimCodec {
     }
 
     private static List<Long> readDigests(ByteBuf in) {
-        var digests = new ArrayList<Long>();
-        for (int left = readVarint(in, MAX_DIGESTS); left > 0; left--) {
-            digests.add(readLong(in));
-        }
-        return List.copyOf(digests);
+        return List.copyOf(readList(in, readVarint(in, MAX_DIGESTS), Primitives::readLong));
     }
 
     private static List<Rumor> readRumors(ByteBuf in) {

@@ -5,7 +5,6 @@ import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.KeyPage;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayList;
 
 /** A node's response to a {@link KeyQuery}. */
 sealed interface KeyResponse {
@@ -45,10 +44,8 @@ sealed interface KeyResponse {
     }
 
     private static KeyPage readPage(ByteBuf in) {
-        var keys = new ArrayList<String>();
-        for (int left = Primitives.readVarint(in, KeyQuery.PAGE_SIZE); left > 0; left--) {
-            keys.add(Primitives.readString(in, ShardedName.MAX_KEY_BYTES));
-        }
+        int count = Primitives.readVarint(in, KeyQuery.PAGE_SIZE);
+        var keys = Primitives.readList(in, count, rest -> Primitives.readString(rest, ShardedName.MAX_KEY_BYTES));
         return new KeyPage(keys, Primitives.readString(in, ShardedName.MAX_KEY_BYTES));
     }
 }

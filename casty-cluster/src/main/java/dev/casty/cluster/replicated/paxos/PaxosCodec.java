@@ -1,6 +1,7 @@
 package dev.casty.cluster.replicated.paxos;
 
 import static dev.casty.cluster.wire.Primitives.readByte;
+import static dev.casty.cluster.wire.Primitives.readList;
 import static dev.casty.cluster.wire.Primitives.readLong;
 import static dev.casty.cluster.wire.Primitives.readString;
 import static dev.casty.cluster.wire.Primitives.readVarint;
@@ -20,7 +21,6 @@ import dev.casty.cluster.replicated.paxos.PaxosMessage.Rejected;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.PayloadCodec;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes and decodes Paxos messages. Input is untrusted. */
@@ -99,11 +99,7 @@ public final class PaxosCodec {
 
     private static Names readNames(String name, Ballot ballot, ByteBuf in) {
         boolean last = readByte(in) != 0;
-        int size = readVarint(in, MAX_NAMES);
-        var names = new ArrayList<String>();
-        for (int i = 0; i < size; i++) {
-            names.add(readString(in, MAX_NAME_BYTES));
-        }
+        var names = readList(in, readVarint(in, MAX_NAMES), rest -> readString(rest, MAX_NAME_BYTES));
         return new Names(name, ballot, List.copyOf(names), last);
     }
 

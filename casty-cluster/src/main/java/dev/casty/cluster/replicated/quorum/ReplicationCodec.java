@@ -5,6 +5,7 @@ import static dev.casty.cluster.wire.PayloadCodec.readEntry;
 import static dev.casty.cluster.wire.PayloadCodec.writeEntries;
 import static dev.casty.cluster.wire.PayloadCodec.writeEntry;
 import static dev.casty.cluster.wire.Primitives.readByte;
+import static dev.casty.cluster.wire.Primitives.readList;
 import static dev.casty.cluster.wire.Primitives.readString;
 import static dev.casty.cluster.wire.Primitives.readVarint;
 import static dev.casty.cluster.wire.Primitives.writeString;
@@ -26,7 +27,6 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes and decodes replication messages. Input is untrusted, so every length is checked against the buffer. */
@@ -177,10 +177,7 @@ public final class ReplicationCodec {
         boolean last = readByte(in) != 0;
         // Each head takes at least three bytes.
         int count = readVarint(in, in.readableBytes());
-        var keyHeads = new ArrayList<KeyHead>(Math.min(count, 1024));
-        for (int at = 0; at < count; at++) {
-            keyHeads.add(new KeyHead(readKey(in), readHead(in)));
-        }
+        var keyHeads = readList(in, count, rest -> new KeyHead(readKey(rest), readHead(rest)));
         return new Heads(shard, epoch, round, last, keyHeads);
     }
 
