@@ -1,12 +1,6 @@
 package dev.casty.cluster.membership;
 
+import dev.casty.cluster.MemberEvent.Kind;
+
 /** A membership event as observed by this node: a peer has joined, left, failed or recovered. */
-public record MembershipChange(Kind kind, Peer peer) {
-    public enum Kind {
-        JOINED,
-        LEFT,
-        FAILED,
-        /** The peer was declared dead but has turned out to be alive. */
-        RECOVERED
-    }
-}
+public record MembershipChange(Kind kind, Peer peer) {}

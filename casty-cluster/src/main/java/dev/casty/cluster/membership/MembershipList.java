@@ -1,5 +1,6 @@
 package dev.casty.cluster.membership;
 
+import dev.casty.cluster.MemberEvent.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -105,19 +106,17 @@ final class MembershipList {
     private void add(Rumor rumor, long now) {
         startSuspicion(states.add(rumor, now), now);
         rumors.add(rumor);
-        report(MembershipChange.Kind.JOINED, rumor);
+        report(Kind.JOINED, rumor);
     }
 
     private void replace(PeerState state, Rumor rumor, long now) {
         boolean wasLive = state.isLive();
         change(state, rumor, now);
         if (wasLive && !state.isLive()) {
-            report(
-                    rumor.status() == MemberStatus.LEFT ? MembershipChange.Kind.LEFT : MembershipChange.Kind.FAILED,
-                    rumor);
+            report(rumor.status() == MemberStatus.LEFT ? Kind.LEFT : Kind.FAILED, rumor);
         } else if (!wasLive && state.isLive()) {
             state.recordFalsePositive(now);
-            report(MembershipChange.Kind.RECOVERED, rumor);
+            report(Kind.RECOVERED, rumor);
         } else if (rumor.status() == MemberStatus.SUSPECT) {
             effects.suspected(rumor.peer());
         }
@@ -137,7 +136,7 @@ final class MembershipList {
         }
     }
 
-    private void report(MembershipChange.Kind kind, Rumor rumor) {
+    private void report(Kind kind, Rumor rumor) {
         effects.changed(new MembershipChange(kind, rumor.peer()));
     }
 
@@ -182,10 +181,6 @@ final class MembershipList {
             }
             states.remove(oldest);
         }
-    }
-
-    long nextDeadline() {
-        return states.nextDeadline();
     }
 
     /** Postpones all deadlines after this node was paused, since it couldn't receive refutations meanwhile. */

@@ -133,7 +133,7 @@ public final class Swim {
 
     /** Returns when {@link #tick} is next due. */
     public long nextDeadline() {
-        long others = Math.min(members.nextDeadline(), indirectPings.nextDeadline());
+        long others = Math.min(members.states().nextDeadline(), indirectPings.nextDeadline());
         return Math.min(nextRound, left ? others : Math.min(prober.nextDeadline(), others));
     }
 

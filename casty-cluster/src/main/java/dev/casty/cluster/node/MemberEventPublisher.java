@@ -51,14 +51,8 @@ final class MemberEventPublisher {
 
     /** Runs on the event loop, so it must not block. */
     void publish(MembershipChange change) {
-        var event = new MemberEvent(
-                switch (change.kind()) {
-                    case JOINED -> MemberEvent.Kind.JOINED;
-                    case LEFT -> MemberEvent.Kind.LEFT;
-                    case FAILED -> MemberEvent.Kind.FAILED;
-                    case RECOVERED -> MemberEvent.Kind.RECOVERED;
-                },
-                new Member(change.peer().address().toString(), change.peer().address()));
+        var address = change.peer().address();
+        var event = new MemberEvent(change.kind(), new Member(address.toString(), address));
         LOG.info("{} {}", event.member(), event.kind());
         recent.addLast(new LoggedChange(
                 clock.getAsLong(),

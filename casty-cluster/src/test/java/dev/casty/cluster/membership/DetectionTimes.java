@@ -2,7 +2,7 @@ package dev.casty.cluster.membership;
 
 import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 
-import dev.casty.cluster.membership.MembershipChange.Kind;
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.cluster.membership.SwimMessage.Ping;
 
 /** Kills a node and measures how long the others take to detect it. Times are in seconds, which equal periods. */

@@ -3,7 +3,7 @@ package dev.casty.cluster.membership;
 import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.MembershipChange.Kind;
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.casty.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.MembershipChange.Kind;
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import java.util.concurrent.atomic.DoubleAdder;

@@ -1,7 +1,7 @@
 package dev.casty.cluster.membership;
 
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;

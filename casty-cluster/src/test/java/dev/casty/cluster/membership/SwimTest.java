@@ -4,7 +4,7 @@ import static dev.casty.cluster.membership.SimulatedCluster.SECOND;
 import static dev.casty.cluster.membership.SimulatedCluster.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.membership.MembershipChange.Kind;
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.cluster.membership.SwimMessage.Ack;
 import dev.casty.cluster.membership.SwimMessage.Compare;
 import dev.casty.cluster.membership.SwimMessage.Gossip;

@@ -2,6 +2,7 @@ package dev.casty.cluster.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.MemberEvent.Kind;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.membership.Peer;
@@ -84,7 +85,7 @@ class MembershipViewTest {
         third.transport.cut(true);
         agenda.runUntil(60 * SECOND);
 
-        assertThat(first.changes).contains(new MembershipChange(MembershipChange.Kind.FAILED, third.self));
+        assertThat(first.changes).contains(new MembershipChange(Kind.FAILED, third.self));
         assertThat(first.view.isLive(third.self)).isFalse();
         assertThat(first.view.liveAt(third.self.address())).isNull();
         assertThat(first.view.preferenceOf("cart", 3)).containsExactlyInAnyOrder(first.self, second.self);
