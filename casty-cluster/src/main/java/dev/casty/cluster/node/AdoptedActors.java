@@ -47,11 +47,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
 
     private CompletableFuture<Stored> read(String key) {
         return journal.readAsync(key)
-                .thenApply(stored -> new Stored(
-                        stored.sequence(),
-                        stored.entries().stream()
-                                .map(SharedStateStore::withoutTime)
-                                .toList()));
+                .thenApply(stored -> new Stored(stored.sequence(), SharedStateStore.withoutTimes(stored.entries())));
     }
 
     private static @Nullable EncodedSpec completeSpecOf(Stored stored) {

@@ -2,16 +2,17 @@ package dev.casty.cluster.offline;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
+import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StaleJournalReset;
 import dev.casty.cluster.replicated.journal.StorageId;
-import dev.casty.cluster.replicated.ownership.RescueAssignments;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.paxos.Reconfiguration;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.replicated.quorum.ReplicaHead;
 import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.shard.Baseline;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.VoterConfig;
@@ -42,7 +43,6 @@ final class ClusterRescue {
     private static final int MAX_LISTED = 20;
 
     private final List<OpenJournal> journals;
-    private final List<Function<String, Stored>> readers;
     private final StaleReplicaDetector stale;
     private final OpenJournal first;
     private final VoterConfig voters;
@@ -50,8 +50,6 @@ final class ClusterRescue {
     private final List<Long> storageIds;
 
     private final Map<String, Survivors> actors = new TreeMap<>();
-    /** The storage IDs of each shard's replicas, as agreed by the founders. */
-    private final Map<Shard, List<Long>> holders = new TreeMap<>();
 
     private volatile @Nullable JournalException failure;
 
@@ -73,7 +71,7 @@ final class ClusterRescue {
     ClusterRescue(List<OpenJournal> journals) {
         this.journals = journals;
         first = journals.getFirst();
-        readers = journals.stream()
+        var readers = journals.stream()
                 .<Function<String, Stored>>map(each -> each::read)
                 .toList();
         stale = new StaleReplicaDetector(readers);
@@ -135,11 +133,9 @@ final class ClusterRescue {
         return countPresent(shardHolders) >= shard.readQuorum(shardHolders.size());
     }
 
+    /** Returns the storage IDs of a shard's replicas, as agreed by the founders. */
     private List<Long> holdersOf(Shard shard) {
-        return holders.computeIfAbsent(
-                shard,
-                any -> RescueAssignments.authoritativeReplicas(
-                        Acceptor.highestAccepted(readers, RescueAssignments.register(shard))));
+        return stale.assignmentOf(shard).authoritativeReplicas();
     }
 
     private void scan(int journalIndex) {
@@ -191,13 +187,16 @@ final class ClusterRescue {
         actors.forEach((key, survivors) -> epochs.merge(
                 ShardedName.parse(key).shard(), survivors.newest().head().epoch(), Math::max));
         epochs.forEach((shard, epoch) -> writeRegister(
-                storageId,
-                RescueAssignments.register(shard),
-                RescueAssignments.assignSolelyTo(epoch + EPOCH_GAP, storageId)));
+                storageId, ShardAssignment.register(shard), assignSolelyTo(epoch + EPOCH_GAP, storageId)));
         writeRegister(storageId, Reconfiguration.REGISTER, Reconfiguration.settledValue(next));
         write(first, VoterConfigStore.KEY, VoterConfigStore.entryOf(next));
         write(first, StorageId.KEY, StorageId.entryOf(storageId));
         requireWritten(first);
+    }
+
+    /** Returns an assignment without an owner, from which the next owner recovers the state on the given store. */
+    private static byte[] assignSolelyTo(long epoch, long store) {
+        return new ShardAssignment(epoch, 0, 0, List.of(store), List.of(), true, Baseline.NONE).toBytes();
     }
 
     private void writeRegister(long storageId, String register, byte[] value) {

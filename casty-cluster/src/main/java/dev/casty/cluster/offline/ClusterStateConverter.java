@@ -104,9 +104,7 @@ final class ClusterStateConverter implements StateConverter {
         } else if (key.startsWith(VersionStore.PREFIX)) {
             return wrapped(key.substring(VersionStore.PREFIX.length()), selector.newestVersion(journal, key, stored));
         } else if (ShardedName.isKey(key)) {
-            return wrapped(
-                    key,
-                    stored.entries().stream().map(SharedStateStore::withoutTime).toList());
+            return wrapped(key, SharedStateStore.withoutTimes(stored.entries()));
         } else if (ActorPaths.isClusterPath(key)) {
             var names = ActorPaths.namesOfPath(key);
             var unreplicated = selector.unreplicatedState(journal, key, stored, names.getFirst(), bindings);

@@ -63,7 +63,7 @@ public final class ClusterStateForm implements StateForm {
 
     private static List<Entry> replicaEntries(String key, List<Entry> journaled) {
         if (isShared(key)) {
-            return journaled.stream().map(SharedStateStore::withoutTime).toList();
+            return SharedStateStore.withoutTimes(journaled);
         }
         return isVersioned(key)
                 ? VersionStore.decode(journaled).entries()

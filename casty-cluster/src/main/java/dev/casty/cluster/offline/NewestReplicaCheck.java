@@ -1,10 +1,11 @@
 package dev.casty.cluster.offline;
 
+import static dev.casty.cluster.replicated.quorum.OfflineReplica.nameOf;
+
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
 import dev.casty.cluster.replicated.eventual.VersionStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.replicated.quorum.ReplicaHead;
-import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import java.util.Collections;
@@ -88,9 +89,5 @@ final class NewestReplicaCheck {
             }
         }
         return heads;
-    }
-
-    private static ShardedName nameOf(String key) {
-        return ShardedName.parse(key.substring(OfflineReplica.PREFIX.length()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.cluster.offline;
 
+import static dev.casty.cluster.replicated.quorum.OfflineReplica.nameOf;
+
 import dev.casty.cluster.directory.OfflineBindings;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
 import dev.casty.cluster.replicated.eventual.VersionStore;
@@ -8,7 +10,6 @@ import dev.casty.cluster.replicated.quorum.ReplicaHead;
 import dev.casty.cluster.replicated.quorum.ReplicaState;
 import dev.casty.cluster.replicated.versions.VectorVersion.Relation;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.journal.StoredStates;
@@ -59,10 +60,6 @@ final class NewestStateSelector {
             });
         }
         return shards;
-    }
-
-    private static ShardedName nameOf(String replicaKey) {
-        return ShardedName.parse(replicaKey.substring(OfflineReplica.PREFIX.length()));
     }
 
     /** Returns the warnings about the states selected so far, by their text. */

@@ -1,7 +1,7 @@
 package dev.casty.cluster.offline;
 
+import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.replicated.journal.StorageId;
-import dev.casty.cluster.replicated.ownership.RescueAssignments;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.quorum.ReplicaHead;
 import dev.casty.cluster.shard.Baseline;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 final class StaleReplicaDetector {
     private final List<Function<String, Stored>> journals;
     private final List<Long> storageIds;
-    private final Map<Shard, Baseline> baselines = new HashMap<>();
+    private final Map<Shard, ShardAssignment> assignments = new HashMap<>();
 
     enum Verdict {
         CURRENT,
@@ -37,20 +37,19 @@ final class StaleReplicaDetector {
 
     /** Reads a shard's baseline now, so that {@link #judge} doesn't have to. */
     void prepare(Shard shard) {
-        baseline(shard);
+        assignmentOf(shard);
     }
 
-    /** An outdated shard assignment is good enough, because its baseline was complete at the time. */
-    private Baseline baseline(Shard shard) {
-        return baselines.computeIfAbsent(
-                shard,
-                any -> RescueAssignments.baseline(
-                        Acceptor.highestAccepted(journals, RescueAssignments.register(shard))));
+    /** Returns the newest assignment that the journals have accepted for a shard. */
+    ShardAssignment assignmentOf(Shard shard) {
+        return assignments.computeIfAbsent(
+                shard, any -> ShardAssignment.of(Acceptor.highestAccepted(journals, ShardAssignment.register(shard))));
     }
 
     /** Judges an actor by the heads of its replicas, which are keyed by the index of their journal. */
     Verdict judge(Shard shard, Map<Integer, ReplicaHead> heads) {
-        var baseline = baseline(shard);
+        // An outdated shard assignment is good enough, because its baseline was complete at the time.
+        var baseline = assignmentOf(shard).baseline();
         if (heads.entrySet().stream()
                 .anyMatch(each -> baseline.accepts(
                         storageIds.get(each.getKey()), each.getValue().epoch()))) {

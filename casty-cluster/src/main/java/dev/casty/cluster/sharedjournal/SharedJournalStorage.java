@@ -119,9 +119,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
     }
 
     private static boolean isState(KeyType<?> key, List<Entry> stored) {
-        return ShardedEntry.isStateOf(
-                key.type().stableName(),
-                stored.stream().map(SharedStateStore::withoutTime).toList());
+        return ShardedEntry.isStateOf(key.type().stableName(), SharedStateStore.withoutTimes(stored));
     }
 
     @Override

@@ -136,15 +136,19 @@ public final class SharedStateStore {
         if (lost != null) {
             return CompletableFuture.failedFuture(lost);
         }
-        return journal.readAsync(key).thenApply(stored -> {
-            var entries = new ArrayList<>(stored.entries());
-            entries.replaceAll(SharedStateStore::withoutTime);
-            return new Stored(stored.sequence(), entries);
-        });
+        return journal.readAsync(key)
+                .thenApply(stored -> new Stored(stored.sequence(), withoutTimes(stored.entries())));
+    }
+
+    /** Returns the entries without their wake-up times. */
+    public static List<Entry> withoutTimes(List<Entry> journaled) {
+        var entries = new ArrayList<>(journaled);
+        entries.replaceAll(SharedStateStore::withoutTime);
+        return entries;
     }
 
     /** Strips the wake-up time from an entry. */
-    public static Entry withoutTime(Entry entry) {
+    private static Entry withoutTime(Entry entry) {
         var payload = entry.payload();
         return WakeTime.isIn(payload)
                 ? new Entry(entry.kind(), Arrays.copyOfRange(payload, WakeTime.BYTES, payload.length))

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.TestAssignments;
 import dev.casty.cluster.replicated.eventual.VersionStore;
 import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StorageId;
-import dev.casty.cluster.replicated.ownership.RescueAssignments;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.replicated.quorum.ReplicaHead;
@@ -56,7 +56,7 @@ class NewestReplicaCheckTest {
         }
         var assignment = TestAssignments.opened(List.of(1L, 2L, 3L), new Baseline(EPOCH, List.of(2L, 3L)));
         write(
-                Acceptor.keyOf(RescueAssignments.register(NAME.shard())),
+                Acceptor.keyOf(ShardAssignment.register(NAME.shard())),
                 Acceptor.entryOf(new Register(1, assignment), 2),
                 2);
     }

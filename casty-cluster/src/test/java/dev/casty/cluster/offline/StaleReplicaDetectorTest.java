@@ -3,9 +3,9 @@ package dev.casty.cluster.offline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.TestAssignments;
 import dev.casty.cluster.replicated.journal.StorageId;
-import dev.casty.cluster.replicated.ownership.RescueAssignments;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
@@ -45,7 +45,7 @@ class StaleReplicaDetectorTest {
     @BeforeEach
     void writeJournals() {
         var grant = new Register(1, TestAssignments.opened(List.of(3L, 4L, 5L), new Baseline(5, List.of(3L, 4L))));
-        var register = RescueAssignments.register(ShardedName.parse(ACTOR).shard());
+        var register = ShardAssignment.register(ShardedName.parse(ACTOR).shard());
         var lostFounders = List.of(7L, 8L, 9L);
         for (long storageId = 1; storageId <= 4; storageId++) {
             write(storageId, StorageId.KEY, StorageId.entryOf(storageId));

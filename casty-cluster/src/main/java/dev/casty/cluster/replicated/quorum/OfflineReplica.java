@@ -1,5 +1,6 @@
 package dev.casty.cluster.replicated.quorum;
 
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import java.util.List;
@@ -11,6 +12,11 @@ public final class OfflineReplica {
     public static final String PREFIX = "replica:/";
 
     private OfflineReplica() {}
+
+    /** Returns the actor whose replica is stored under a journal key. */
+    public static ShardedName nameOf(String key) {
+        return ShardedName.parse(key.substring(PREFIX.length()));
+    }
 
     /** Replays a replica's journal entries into its state. */
     public static ReplicaState read(List<Entry> journaled) {
