@@ -9,10 +9,9 @@ import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.durable.inspection.ReservedFields;
@@ -91,7 +90,7 @@ public final class ShardActivator {
         if (stored != null) {
             start(shard, request, state, stored);
         } else if (requested == null) {
-            complete(key, notFound(key));
+            complete(key, new Outcome.Refused(() -> noSuchActor(key)));
         } else {
             scopes.check(key, requested, refusal -> {
                 if (refusal == null) {
@@ -216,10 +215,6 @@ public final class ShardActivator {
                 "the name '" + key + "' belongs to a " + stored + ", not a " + requested + ": choose another name"));
     }
 
-    private static Outcome notFound(String key) {
-        return new Outcome.Refused(() -> noSuchActor(key));
-    }
-
     /** Returns the failure for a message to an actor that has no state. */
     static AskException noSuchActor(String key) {
         return OutcomeCodec.missing(key + " now: its state was deleted, or it was never spawned")
@@ -232,17 +227,10 @@ public final class ShardActivator {
         var key = request.key();
         var state = new Stored(sequence, List.of(snapshot));
         Runnable start = () -> complete(key, run(shard, request, spec));
-        shard.append(key, sequence, snapshot, new Receipt() {
-            @Override
-            public void safe() {
-                loop.dispatch(() -> actors.journal().whileCached(key, state, start));
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.dispatch(() -> complete(key, new Outcome.RetryLater(String.valueOf(cause.getMessage()))));
-            }
-        });
+        Runnable onDurable = () -> actors.journal().whileCached(key, state, start);
+        var receipt = new LoopReceipt(
+                loop, onDurable, cause -> complete(key, new Outcome.RetryLater(String.valueOf(cause.getMessage()))));
+        shard.append(key, sequence, snapshot, receipt);
     }
 
     private Outcome run(ShardAccess shard, ActivationRequest request, EncodedSpec encoded) {

@@ -285,7 +285,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
         } else if (peer != null && voters.number() <= 0) {
             send(peer, request);
         } else if (peer != null && storages.supportsReconfiguration(peer)) {
-            send(peer, RECONFIGURED_FRAME, out -> {
+            send(peer.address(), RECONFIGURED_FRAME, out -> {
                 voters.write(out);
                 PaxosCodec.write(out, request);
             });
@@ -312,25 +312,23 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     private void send(Peer peer, PaxosMessage message) {
-        send(peer, REGISTER_FRAME, out -> PaxosCodec.write(out.writeLong(storageId), message));
+        send(peer.address(), REGISTER_FRAME, out -> PaxosCodec.write(out.writeLong(storageId), message));
     }
 
-    private void send(Peer peer, int kind, Consumer<ByteBuf> content) {
+    private void send(NodeAddress to, int kind, Consumer<ByteBuf> content) {
         var frame = PooledByteBufAllocator.DEFAULT.buffer().writeByte(kind);
         content.accept(frame);
-        transport.send(peer.address(), Lane.CONTROL, frame);
+        transport.send(to, Lane.CONTROL, frame);
     }
 
     private void sendVoters(Peer peer, VoterConfig known) {
         if (storages.supportsReconfiguration(peer)) {
-            send(peer, VOTERS_FRAME, known::write);
+            send(peer.address(), VOTERS_FRAME, known::write);
         }
     }
 
     private void send(NodeAddress to, BootstrapMessage message) {
-        var frame = PooledByteBufAllocator.DEFAULT.buffer();
-        message.write(frame.writeByte(BOOTSTRAP_FRAME));
-        transport.send(to, Lane.CONTROL, frame);
+        send(to, BOOTSTRAP_FRAME, message::write);
     }
 
     /** Returns whether a control frame is meant for {@link #received}. */

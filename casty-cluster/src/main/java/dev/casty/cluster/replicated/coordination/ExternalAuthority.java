@@ -5,6 +5,7 @@ import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.ownership.AuthorityReader;
 import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
+import dev.casty.cluster.replicated.journal.StorageId;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Loop;
@@ -62,19 +63,12 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
         this.identity = identity;
 
         this.node = node;
-        recordedId = readRecordedId(journal);
-    }
-
-    private static long readRecordedId(OpenJournal journal) {
-        var stored = journal.read(KEY).entries();
-        return stored.isEmpty()
-                ? 0
-                : Unpooled.wrappedBuffer(stored.getLast().payload()).readLong();
+        recordedId = StorageId.numberIn(journal.read(KEY));
     }
 
     /** Fails if the journal belongs to a cluster with an external coordination store. Blocks. */
     public static void requireNone(OpenJournal journal, String node) {
-        if (readRecordedId(journal) != 0) {
+        if (StorageId.numberIn(journal.read(KEY)) != 0) {
             throw new IllegalStateException("the journal of " + node
                     + " belongs to a cluster in which an authority decides who owns its actors, which founders would"
                     + " know nothing about: configure authority(...) as before, or give the node an empty journal");

@@ -84,15 +84,11 @@ final class VersionMessages {
         long bytes =
                 PayloadCodec.bytesOf(current.entries()) + (base == null ? 0 : PayloadCodec.bytesOf(base.entries()));
         if (links.to(to).supports(Capability.FRAGMENTS)) {
-            send(to, FULL, key, bytes, out -> {
-                current.write(out);
-                VersionStore.writeBase(out, base);
-            });
+            send(to, FULL, key, bytes, out -> VersionStore.writeWithBase(out, current, base));
             return;
         }
         var encoded = Unpooled.buffer();
-        current.write(encoded);
-        VersionStore.writeBase(encoded, base);
+        VersionStore.writeWithBase(encoded, current, base);
         int max = limits.maxMessageBytes();
         if (encoded.readableBytes() <= max) {
             send(to, FULL, key, out -> out.writeBytes(encoded));

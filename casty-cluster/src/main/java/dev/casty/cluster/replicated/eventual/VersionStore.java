@@ -121,7 +121,8 @@ public final class VersionStore {
         return new Entry(Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(encodeSnapshot(version, null)));
     }
 
-    static void writeBase(ByteBuf out, @Nullable VersionedState base) {
+    static void writeWithBase(ByteBuf out, VersionedState current, @Nullable VersionedState base) {
+        current.write(out);
         out.writeBoolean(base != null);
         if (base != null) {
             base.write(out);
@@ -185,8 +186,7 @@ public final class VersionStore {
 
     private static ByteBuf encodeSnapshot(VersionedState current, @Nullable VersionedState base) {
         var out = Unpooled.buffer();
-        current.write(out.writeByte(SNAPSHOT));
-        writeBase(out, base);
+        writeWithBase(out.writeByte(SNAPSHOT), current, base);
         return out;
     }
 

@@ -2,8 +2,8 @@ package dev.casty.cluster.replicated.journal;
 
 import dev.casty.cluster.lease.StoreGeneration;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
@@ -33,10 +33,7 @@ public final class GenerationJournal extends ForwardingJournal implements StoreG
         this.loop = loop;
         var stored = journal.read(KEY);
         sequence = stored.sequence();
-        if (!stored.entries().isEmpty()) {
-            generation =
-                    Unpooled.wrappedBuffer(stored.entries().getLast().payload()).readLong();
-        }
+        generation = StorageId.numberIn(stored);
     }
 
     /** Returns the stored generation, or 0 if none was ever written, as by earlier versions. */
@@ -53,20 +50,12 @@ public final class GenerationJournal extends ForwardingJournal implements StoreG
         dirty = false;
         long next = generation + 1;
         var bytes = ByteBufUtil.getBytes(Unpooled.buffer().writeLong(next));
-        journal.append(KEY, ++sequence, Entry.Kind.SNAPSHOT, bytes, new Receipt() {
-            @Override
-            public void safe() {
-                loop.dispatch(() -> {
-                    generation = Math.max(generation, next);
-                    callback.accept(next);
-                });
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.dispatch(() -> resyncSequence(callback));
-            }
-        });
+        Runnable onDurable = () -> {
+            generation = Math.max(generation, next);
+            callback.accept(next);
+        };
+        var receipt = new LoopReceipt(loop, onDurable, cause -> resyncSequence(callback));
+        journal.append(KEY, ++sequence, Entry.Kind.SNAPSHOT, bytes, receipt);
     }
 
     /** Keeps the generation after a failed write, so that a node with a full disk can still serve reads. */

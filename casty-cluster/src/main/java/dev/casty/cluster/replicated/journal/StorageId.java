@@ -45,10 +45,15 @@ public final class StorageId {
 
     /** Returns the journal's ID, or 0 if it has none. Blocks. */
     public static long read(Function<String, Stored> journal) {
-        var stored = journal.apply(KEY).entries();
-        return stored.isEmpty()
+        return numberIn(journal.apply(KEY));
+    }
+
+    /** Returns the number that {@link #entryOf} has encoded in the last entry, or 0 if there are no entries. */
+    public static long numberIn(Stored stored) {
+        var entries = stored.entries();
+        return entries.isEmpty()
                 ? 0
-                : Unpooled.wrappedBuffer(stored.getLast().payload()).readLong();
+                : Unpooled.wrappedBuffer(entries.getLast().payload()).readLong();
     }
 
     public static Entry entryOf(long id) {

@@ -14,10 +14,9 @@ import dev.casty.cluster.replicated.paxos.PaxosMessage.Rejected;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Request;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Response;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -83,14 +82,10 @@ public final class Acceptor {
         var acceptor = new Acceptor(journal, loop);
         for (var key : journal.keys()) {
             if (key.startsWith(PREFIX)) {
-                acceptor.recover(key);
+                acceptor.slots.put(key.substring(PREFIX.length()), slotOf(journal.read(key)));
             }
         }
         return acceptor;
-    }
-
-    private void recover(String key) {
-        slots.put(key.substring(PREFIX.length()), slotOf(journal.read(key)));
     }
 
     private static Slot slotOf(Stored stored) {
@@ -207,22 +202,14 @@ public final class Acceptor {
         slot.writing = responses;
         slot.waiting = new ArrayList<>();
         var accepted = slot.accepted;
-        journal.append(PREFIX + name, ++slot.recordCount, Entry.Kind.SNAPSHOT, slot.toBytes(), new Receipt() {
-            @Override
-            public void safe() {
-                loop.dispatch(() -> {
-                    slot.durable = accepted;
-                    slot.writing = null;
-                    responses.forEach(Runnable::run);
-                    writeIfIdle(name, slot);
-                });
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.dispatch(() -> recoverRecordCount(name, slot));
-            }
-        });
+        Runnable onDurable = () -> {
+            slot.durable = accepted;
+            slot.writing = null;
+            responses.forEach(Runnable::run);
+            writeIfIdle(name, slot);
+        };
+        var receipt = new LoopReceipt(loop, onDurable, cause -> recoverRecordCount(name, slot));
+        journal.append(PREFIX + name, ++slot.recordCount, Entry.Kind.SNAPSHOT, slot.toBytes(), receipt);
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.casty.cluster.replicated.paxos;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Promise;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +39,8 @@ final class PaxosRound {
 
     /** Returns the value with the highest accepted ballot among the promises. */
     Register highestAccepted() {
-        var newest = promises.getFirst();
-        for (var each : promises) {
-            newest = each.accepted().compareTo(newest.accepted()) > 0 ? each : newest;
-        }
-        return newest.register();
+        return Collections.max(promises, Comparator.comparing(Promise::accepted))
+                .register();
     }
 
     /** Returns whether that value is known to be chosen, because the whole quorum accepted it in the same ballot. */

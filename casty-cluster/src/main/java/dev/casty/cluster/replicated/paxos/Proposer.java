@@ -254,7 +254,7 @@ public final class Proposer implements Authority {
             var ballot = new Ballot(++lastBallotNumber, self);
             boolean tryQuorumRead = operation.tryQuorumRead && operation.attempts < MAX_QUORUM_READS;
             operation.start(ballot);
-            operation.quorumRead = tryQuorumRead ? new QuorumRead(ballot, config) : null;
+            operation.quorumRead = tryQuorumRead ? new QuorumRead(config) : null;
             operation.round = tryQuorumRead ? null : new PaxosRound(ballot, config.majority());
             send(tryQuorumRead ? new ReadValue(operation.name, ballot) : new Prepare(operation.name, ballot));
         }

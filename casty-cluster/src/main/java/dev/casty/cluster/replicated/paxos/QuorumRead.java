@@ -11,7 +11,7 @@ import java.util.Map;
  * chosen, and every later round will see it. Such a read neither preempts other proposers nor causes disk writes.
  */
 final class QuorumRead {
-    private final Ballot ballot;
+
     private final VoterConfig config;
     private final Map<Long, ReadResult> responses = new HashMap<>();
 
@@ -27,13 +27,9 @@ final class QuorumRead {
     /** More responses are needed. */
     record Incomplete() implements Result {}
 
-    QuorumRead(Ballot ballot, VoterConfig config) {
-        this.ballot = ballot;
-        this.config = config;
-    }
+    QuorumRead(VoterConfig config) {
 
-    Ballot ballot() {
-        return ballot;
+        this.config = config;
     }
 
     Result onResponse(long voter, ReadResult response) {

@@ -10,8 +10,8 @@ import io.netty.buffer.Unpooled;
 import java.util.Iterator;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -136,8 +136,8 @@ public final class Reconfiguration {
      */
     public void fence(Consumer<Boolean> done) {
         run(
-                (version, current, finished) -> write(
-                        version, new ConfigRecord(current, true), finished, (written, stored) -> finished.accept(true)),
+                (version, current, finished) ->
+                        write(version, new ConfigRecord(current, true), finished, written -> finished.accept(true)),
                 done);
     }
 
@@ -194,7 +194,7 @@ public final class Reconfiguration {
     }
 
     private void commit(long version, VoterConfig next, Consumer<Boolean> done) {
-        write(version, new ConfigRecord(next, false), done, (written, stored) -> {
+        write(version, new ConfigRecord(next, false), done, written -> {
             proposer.adopt(next);
             settle(written, next, done);
         });
@@ -203,7 +203,7 @@ public final class Reconfiguration {
     private void settle(long version, VoterConfig config, Consumer<Boolean> done) {
         Consumer<Boolean> reread = success -> {
             if (success) {
-                write(version, new ConfigRecord(config, true), done, (written, stored) -> {
+                write(version, new ConfigRecord(config, true), done, written -> {
                     settled = config.number();
                     done.accept(true);
                 });
@@ -233,11 +233,10 @@ public final class Reconfiguration {
         return created;
     }
 
-    private void write(
-            long expectedVersion, ConfigRecord next, Consumer<Boolean> done, BiConsumer<Long, ConfigRecord> written) {
+    private void write(long expectedVersion, ConfigRecord next, Consumer<Boolean> done, LongConsumer written) {
         onSuccess(proposer.change(REGISTER, expectedVersion, next.toBytes()), done, register -> {
             if (register.holds(next.toBytes())) {
-                written.accept(register.version(), next);
+                written.accept(register.version());
             } else {
                 done.accept(false);
             }

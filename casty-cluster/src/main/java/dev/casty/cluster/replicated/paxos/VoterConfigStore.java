@@ -2,10 +2,9 @@ package dev.casty.cluster.replicated.paxos;
 
 import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
@@ -89,22 +88,14 @@ public final class VoterConfigStore {
     private void write(VoterConfig newer, Runnable task) {
         writing = true;
         var entry = entryOf(newer);
-        journal.append(KEY, recordCount + 1, entry.kind(), entry.payload(), new Receipt() {
-            @Override
-            public void safe() {
-                loop.dispatch(() -> {
-                    recordCount++;
-                    newest = newer;
-                    writing = false;
-                    task.run();
-                });
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.dispatch(VoterConfigStore.this::recoverRecordCount);
-            }
-        });
+        Runnable onDurable = () -> {
+            recordCount++;
+            newest = newer;
+            writing = false;
+            task.run();
+        };
+        var receipt = new LoopReceipt(loop, onDurable, cause -> recoverRecordCount());
+        journal.append(KEY, recordCount + 1, entry.kind(), entry.payload(), receipt);
     }
 
     /** Reads the record count back after a failed write. If that fails too, writing stays disabled. */

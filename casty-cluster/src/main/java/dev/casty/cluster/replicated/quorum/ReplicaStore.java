@@ -3,8 +3,8 @@ package dev.casty.cluster.replicated.quorum;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
@@ -12,6 +12,7 @@ import dev.casty.journal.WakeTime;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,11 +106,7 @@ public final class ReplicaStore {
         if (keyState.head.equals(ReplicaHead.NONE)) {
             // Earlier versions leave such empty records behind.
             journal.append(
-                    STATE_PREFIX + key,
-                    stored.sequence() + 1,
-                    Entry.Kind.DELETION,
-                    new byte[0],
-                    new LoopReceipt(durable -> {}));
+                    STATE_PREFIX + key, stored.sequence() + 1, Entry.Kind.DELETION, new byte[0], onLoop(durable -> {}));
             return;
         }
         shardState(ShardedName.parse(key).shard()).keys.put(key, keyState);
@@ -127,6 +124,12 @@ public final class ReplicaStore {
         return shards.computeIfAbsent(shard, any -> new ShardState());
     }
 
+    /** Returns the keys of a shard, without creating its state. */
+    private NavigableMap<String, KeyState> keyStates(Shard shard) {
+        var known = shards.get(shard);
+        return known == null ? Collections.emptyNavigableMap() : known.keys;
+    }
+
     /** Returns the shards for which this store has a state or a promise. */
     public Set<Shard> shards() {
         return Set.copyOf(shards.keySet());
@@ -134,31 +137,25 @@ public final class ReplicaStore {
 
     /** Returns the number of keys in a shard, including tombstones. */
     public int size(Shard shard) {
-        var known = shards.get(shard);
-        return known == null ? 0 : known.keys.size();
+        return keyStates(shard).size();
     }
 
     /** Returns the keys in a shard, including tombstones. */
     public Stream<String> keys(Shard shard) {
-        var known = shards.get(shard);
-        return known == null ? Stream.of() : known.keys.keySet().stream();
+        return keyStates(shard).keySet().stream();
     }
 
     /** Like {@link #keys}, in ascending order and starting at {@code first}. */
     public Stream<String> keysFrom(Shard shard, String first) {
-        var known = shards.get(shard);
-        return known == null ? Stream.of() : known.keys.tailMap(first, true).keySet().stream();
+        return keyStates(shard).tailMap(first, true).keySet().stream();
     }
 
     /** Returns the keys that have only a tombstone. */
     List<String> deleted(Shard shard) {
-        var known = shards.get(shard);
-        return known == null
-                ? List.of()
-                : known.keys.entrySet().stream()
-                        .filter(each -> each.getValue().deleted)
-                        .map(Map.Entry::getKey)
-                        .toList();
+        return keyStates(shard).entrySet().stream()
+                .filter(each -> each.getValue().deleted)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns the promised epoch. Requests from lower epochs must be rejected. */
@@ -176,11 +173,7 @@ public final class ReplicaStore {
         shardState.epoch = Math.max(shardState.epoch, epoch);
         var payload = ByteBufUtil.getBytes(Unpooled.buffer(Long.BYTES).writeLong(shardState.epoch));
         journal.append(
-                EPOCH_PREFIX + shard,
-                ++shardState.epochRecords,
-                Entry.Kind.SNAPSHOT,
-                payload,
-                new LoopReceipt(durable -> {
+                EPOCH_PREFIX + shard, ++shardState.epochRecords, Entry.Kind.SNAPSHOT, payload, onLoop(durable -> {
                     if (!durable) {
                         reread(shard, shardState);
                     }
@@ -218,27 +211,22 @@ public final class ReplicaStore {
     /** Returns the head of each key in a shard. */
     Map<String, ReplicaHead> heads(Shard shard) {
         var heads = new TreeMap<String, ReplicaHead>();
-        var known = shards.get(shard);
-        if (known != null) {
-            known.keys.forEach((key, keyState) -> {
-                if (!keyState.head.equals(ReplicaHead.NONE)) {
-                    heads.put(key, keyState.head);
-                }
-            });
-        }
+        keyStates(shard).forEach((key, keyState) -> {
+            if (!keyState.head.equals(ReplicaHead.NONE)) {
+                heads.put(key, keyState.head);
+            }
+        });
         return heads;
     }
 
     ReplicaHead head(Shard shard, String key) {
-        var known = shards.get(shard);
-        var keyState = known == null ? null : known.keys.get(key);
+        var keyState = keyStates(shard).get(key);
         return keyState == null ? ReplicaHead.NONE : keyState.head;
     }
 
     /** Returns the approximate size of a key's state. */
     public long bytes(Shard shard, String key) {
-        var known = shards.get(shard);
-        var keyState = known == null ? null : known.keys.get(key);
+        var keyState = keyStates(shard).get(key);
         return keyState == null ? 0 : keyState.bytes;
     }
 
@@ -319,7 +307,7 @@ public final class ReplicaStore {
         }
         var payload = bytesOf(key, record);
         keyState.bytes = payload.length + (record.kind() == Entry.Kind.CHANGE ? keyState.bytes : 0);
-        journal.append(STATE_PREFIX + key, ++keyState.records, record.kind(), payload, new LoopReceipt(durable -> {
+        journal.append(STATE_PREFIX + key, ++keyState.records, record.kind(), payload, onLoop(durable -> {
             if (!durable) {
                 reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
             }
@@ -355,21 +343,7 @@ public final class ReplicaStore {
     }
 
     /** Reports the outcome of a journal write on the loop. */
-    private final class LoopReceipt implements Receipt {
-        private final WriteCallback written;
-
-        LoopReceipt(WriteCallback written) {
-            this.written = written;
-        }
-
-        @Override
-        public void safe() {
-            loop.dispatch(() -> written.done(true));
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            loop.dispatch(() -> written.done(false));
-        }
+    private Receipt onLoop(WriteCallback written) {
+        return new LoopReceipt(loop, () -> written.done(true), cause -> written.done(false));
     }
 }

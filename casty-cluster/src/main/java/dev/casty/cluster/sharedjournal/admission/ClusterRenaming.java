@@ -3,7 +3,7 @@ package dev.casty.cluster.sharedjournal.admission;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
+import dev.casty.runtime.actor.host.ShardedStates;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,17 +39,7 @@ public final class ClusterRenaming {
 
     private static void write(OpenJournal journal, long sequence, byte[] id) {
         var written = new CompletableFuture<Boolean>();
-        journal.append(KEY, sequence, Entry.Kind.SNAPSHOT, id, new Receipt() {
-            @Override
-            public void safe() {
-                written.complete(true);
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                written.completeExceptionally(cause);
-            }
-        });
+        journal.append(KEY, sequence, Entry.Kind.SNAPSHOT, id, ShardedStates.receiptFor(written));
         try {
             written.join();
         } catch (CompletionException e) {
