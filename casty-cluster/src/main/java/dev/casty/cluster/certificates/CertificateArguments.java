@@ -9,17 +9,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Parses the command line of {@code casty-certificates}: a command, followed by options with one value each. */
-final class CertificateArguments {
+record CertificateArguments(String synopsis, Map<String, String> options) {
     private static final String COMMANDS = "ca, node, help";
     private static final int MAX_DAYS = 36_500;
-
-    private final String synopsis;
-    private final Map<String, String> options;
-
-    private CertificateArguments(String synopsis, Map<String, String> options) {
-        this.synopsis = synopsis;
-        this.options = options;
-    }
 
     static CertificateCommand parse(List<String> args) {
         if (args.isEmpty()) {

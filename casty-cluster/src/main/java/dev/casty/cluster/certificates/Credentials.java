@@ -7,22 +7,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 
 /** An X.509 certificate and its private key. */
-public final class Credentials {
-    private final X509Certificate certificate;
-    private final PrivateKey key;
-
-    Credentials(X509Certificate certificate, PrivateKey key) {
-        this.certificate = certificate;
-        this.key = key;
-    }
-
-    public X509Certificate certificate() {
-        return certificate;
-    }
-
-    public PrivateKey key() {
-        return key;
-    }
+public record Credentials(X509Certificate certificate, PrivateKey key) {
 
     /** Returns whether the key matches the certificate. */
     boolean keyMatches() throws GeneralSecurityException {

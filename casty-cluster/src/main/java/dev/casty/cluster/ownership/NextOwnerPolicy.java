@@ -5,16 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Chooses the next owner of a shard. */
-public final class NextOwnerPolicy {
-    private final long self;
-    private final RosterTracker roster;
-    private final StoreNetwork network;
-
-    NextOwnerPolicy(long self, RosterTracker roster, StoreNetwork network) {
-        this.self = self;
-        this.roster = roster;
-        this.network = network;
-    }
+public record NextOwnerPolicy(long self, RosterTracker roster, StoreNetwork network) {
 
     /**
      * Returns the live store that should own a shard, or 0 if there is none. Stores that hold its states come first,

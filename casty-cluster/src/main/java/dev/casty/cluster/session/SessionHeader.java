@@ -23,26 +23,22 @@ record SessionHeader(long to, long session, long number, long acknowledgedSessio
     ByteBuf prependTo(ByteBuf chunk) {
         if (chunk.readableBytes() <= MAX_COPIED_BYTES) {
             var frame = chunk.alloc().buffer(BYTES + chunk.readableBytes());
-            write(frame);
-            frame.writeBytes(chunk);
+            write(frame).writeBytes(chunk);
             chunk.release();
             return frame;
         }
-        var header = chunk.alloc().buffer(BYTES, BYTES);
-        write(header);
+        var header = write(chunk.alloc().buffer(BYTES, BYTES));
         // Slice it, because the wrapper would include the bytes before the reader index.
         return Unpooled.wrappedUnmodifiableBuffer(header, chunk.slice());
     }
 
     /** Returns a frame that consists only of this header. */
     ByteBuf toFrame() {
-        var header = Unpooled.buffer(BYTES, BYTES);
-        write(header);
-        return header;
+        return write(Unpooled.buffer(BYTES, BYTES));
     }
 
-    private void write(ByteBuf header) {
-        header.writeLong(to)
+    private ByteBuf write(ByteBuf header) {
+        return header.writeLong(to)
                 .writeLong(session)
                 .writeLong(number)
                 .writeLong(acknowledgedSession)

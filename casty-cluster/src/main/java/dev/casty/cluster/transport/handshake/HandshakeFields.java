@@ -3,7 +3,6 @@ package dev.casty.cluster.transport.handshake;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
@@ -80,9 +79,5 @@ public final class HandshakeFields {
     /** Returns 0 if the field is absent, as it is in earlier versions. */
     static long readBootstrapId(ByteBuf in) {
         return in.isReadable() ? readLong(in) : 0;
-    }
-
-    public static int utf8Length(String text) {
-        return ByteBufUtil.utf8Bytes(text);
     }
 }

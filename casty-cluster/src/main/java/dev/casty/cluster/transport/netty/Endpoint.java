@@ -127,8 +127,7 @@ final class Endpoint implements Runnable {
         cancelBackoff();
         // A dial whose hello was already sent must finish, because the peer may prefer that connection.
         if (dial != null && !dial.hasSentHello()) {
-            dial.cancel();
-            dial = null;
+            cancelDial();
         }
         if (former != null) {
             linger(former);
@@ -211,6 +210,13 @@ final class Endpoint implements Runnable {
         });
     }
 
+    private void cancelDial() {
+        if (dial != null) {
+            dial.cancel();
+            dial = null;
+        }
+    }
+
     private void cancelBackoff() {
         if (backoffTimer != null) {
             backoffTimer.cancel();
@@ -222,10 +228,7 @@ final class Endpoint implements Runnable {
     void retry() {
         if (connection == null) {
             cancelBackoff();
-            if (dial != null) {
-                dial.cancel();
-                dial = null;
-            }
+            cancelDial();
             backoff.reset();
             wake();
         }
@@ -244,10 +247,7 @@ final class Endpoint implements Runnable {
     void close() {
         closed = true;
         cancelBackoff();
-        if (dial != null) {
-            dial.cancel();
-            dial = null;
-        }
+        cancelDial();
         if (lingering != null) {
             lingering.close();
         }

@@ -4,6 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.tls.TransportSecurity;
+import io.netty.buffer.ByteBufUtil;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -66,7 +67,7 @@ public record TransportSettings(
             throw new IllegalArgumentException(
                     advertised.host() + " is a wildcard address that other nodes can't dial: set advertisedHost(...)");
         }
-        int idBytes = HandshakeFields.utf8Length(Objects.requireNonNull(clusterId, "clusterId"));
+        int idBytes = ByteBufUtil.utf8Bytes(Objects.requireNonNull(clusterId, "clusterId"));
         if (idBytes < 1 || idBytes > HandshakeFields.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "clusterId must have 1 to " + HandshakeFields.MAX_BYTES + " bytes, but had " + idBytes);
@@ -103,29 +104,25 @@ public record TransportSettings(
 
     /** A builder for {@link TransportSettings}, which documents each setting. */
     public static final class Builder {
+        private static final String NAME = "casty";
+        private static final int LANE_BYTES = 4 * 1024 * 1024;
+        private static final int CONTROL_LANE_BYTES = 1024 * 1024;
+
         private final String clusterId;
         private final NodeAddress bind;
         private NodeAddress advertised;
-        private String name = "casty";
         private Duration handshakeTimeout = Duration.ofSeconds(5);
         private int maxHandshakes = 256;
         private int maxNodesPerHost = 256;
         private Duration minBackoff = Duration.ofMillis(50);
         private Duration maxBackoff = Duration.ofSeconds(5);
         private Duration idleTimeout = Duration.ofSeconds(10);
-        private int laneBytes = 4 * 1024 * 1024;
-        private int controlLaneBytes = 1024 * 1024;
         private TransportSecurity security = new TransportSecurity.LoopbackOnly();
 
         private Builder(String clusterId, NodeAddress bind) {
             this.clusterId = clusterId;
             this.bind = bind;
             advertised = bind;
-        }
-
-        public Builder name(String value) {
-            name = value;
-            return this;
         }
 
         public Builder advertised(NodeAddress value) {
@@ -155,12 +152,6 @@ public record TransportSettings(
             return this;
         }
 
-        public Builder laneBytes(int each, int control) {
-            laneBytes = each;
-            controlLaneBytes = control;
-            return this;
-        }
-
         /** Enables {@link TransportSecurity.MutualTls} with the given PEM files. */
         public Builder tls(Path certificate, Path key, Path authority) {
             return security(new TransportSecurity.MutualTls(
@@ -178,7 +169,7 @@ public record TransportSettings(
 
         public TransportSettings build() {
             return new TransportSettings(
-                    name,
+                    NAME,
                     bind,
                     advertised,
                     clusterId,
@@ -188,8 +179,8 @@ public record TransportSettings(
                     minBackoff,
                     maxBackoff,
                     idleTimeout,
-                    laneBytes,
-                    controlLaneBytes,
+                    LANE_BYTES,
+                    CONTROL_LANE_BYTES,
                     security);
         }
     }
