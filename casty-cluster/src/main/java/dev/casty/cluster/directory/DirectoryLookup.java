@@ -17,7 +17,7 @@ import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.ScopeCheck;
-import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
@@ -61,26 +61,24 @@ public final class DirectoryLookup implements ActorLocator {
 
     @SuppressWarnings("this-escape") // no lookup runs before the node has started
     DirectoryLookup(
-            Peer self,
+            TargetContext context,
             Directory directory,
             Registrar registrar,
             RegisteredCells cells,
             HandoffTracker handoffs,
             MembershipView view,
-            PeerLinks links,
             ScopeCheck scopes,
-            Loop loop,
             Addresses addresses,
             MessageLimits limits) {
-        this.self = self;
+        self = context.self();
         this.directory = directory;
         this.registrar = registrar;
         this.cells = cells;
         this.handoffs = handoffs;
         this.view = view;
-        this.links = links;
+        links = context.links();
         this.scopes = scopes;
-        searches = new ActorLookups<>(loop, addresses, limits, TIMEOUT_NANOS, this::locate);
+        searches = new ActorLookups<>(context.loop(), addresses, limits, TIMEOUT_NANOS, this::locate);
     }
 
     // ---- lookups for local senders

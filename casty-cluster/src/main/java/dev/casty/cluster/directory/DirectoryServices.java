@@ -1,27 +1,24 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.link.PeerLinks;
-import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
-import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.random.RandomGenerator;
 
 /** Creates and wires one node's components for locating and hosting unsharded clustered actors. */
-public final class DirectoryServices {
-    private final RegisteredCells cells;
-    private final Registrar registrar;
-    private final DirectoryAntiEntropy antiEntropy;
-    private final DirectoryHandoff handoff;
-    private final DirectoryLookup lookup;
+public record DirectoryServices(
+        RegisteredCells cells,
+        Registrar registrar,
+        DirectoryAntiEntropy antiEntropy,
+        DirectoryHandoff handoff,
+        DirectoryLookup lookup) {
 
     /**
      * Creates the components.
@@ -30,48 +27,33 @@ public final class DirectoryServices {
      * @param fanout the number of nodes to which each update is gossiped
      * @param compareNanos the anti-entropy interval
      */
-    public DirectoryServices(
-            Peer self,
-            Loop loop,
+    public static DirectoryServices create(
+            TargetContext context,
             MembershipView view,
-            PeerLinks links,
             ClusteredActorFactory factory,
             NamedTargets targets,
             HandoverOrdering handovers,
-            HostedSystem local,
             Addresses addresses,
             MessageLimits limits,
             ScopeCheck scopes,
             RandomGenerator random,
             int fanout,
             long compareNanos) {
+        var self = context.self();
+        var loop = context.loop();
+        var links = context.links();
         var directory = new Directory();
         var homes = new HomeNodes(self, view);
         var handoffs = new HandoffTracker(view, loop);
         var publisher = new RegistrationPublisher(self, homes, view, links);
         var gossip = new DirectoryGossip(links, view, loop, random, fanout);
-        cells = new RegisteredCells(self, directory, factory, targets, handovers, local);
-        registrar = new Registrar(self, loop, directory, view, homes, gossip, publisher, cells, targets);
-        antiEntropy = new DirectoryAntiEntropy(directory, homes, handoffs, gossip, links, loop, compareNanos);
-        handoff = new DirectoryHandoff(directory, homes, handoffs, publisher, view, loop, antiEntropy::endHandoff);
-        lookup = new DirectoryLookup(
-                self, directory, registrar, cells, handoffs, view, links, scopes, loop, addresses, limits);
-    }
-
-    public RegisteredCells cells() {
-        return cells;
-    }
-
-    public Registrar registrar() {
-        return registrar;
-    }
-
-    public DirectoryAntiEntropy antiEntropy() {
-        return antiEntropy;
-    }
-
-    public DirectoryHandoff handoff() {
-        return handoff;
+        var cells = new RegisteredCells(self, directory, factory, targets, handovers, context.local());
+        var registrar = new Registrar(self, loop, directory, view, homes, gossip, publisher, cells, targets);
+        var antiEntropy = new DirectoryAntiEntropy(directory, homes, handoffs, gossip, links, loop, compareNanos);
+        var handoff = new DirectoryHandoff(directory, homes, handoffs, publisher, view, loop, antiEntropy::endHandoff);
+        var lookup =
+                new DirectoryLookup(context, directory, registrar, cells, handoffs, view, scopes, addresses, limits);
+        return new DirectoryServices(cells, registrar, antiEntropy, handoff, lookup);
     }
 
     /** Handles a peer's anti-entropy request. */
@@ -79,9 +61,5 @@ public final class DirectoryServices {
         if (antiEntropy.compare(from, item)) {
             handoff.replyTo(from.peer());
         }
-    }
-
-    public DirectoryLookup lookup() {
-        return lookup;
     }
 }

@@ -21,17 +21,13 @@ final class RegistrationInterner {
         return new Registration(
                 registration.name(),
                 intern(registration.encoded()),
-                intern(registration.host()),
+                intern(hosts, registration.host()),
                 registration.version(),
                 registration.state());
     }
 
     private EncodedSpec intern(EncodedSpec spec) {
         return spec.bytes().length > MAX_BYTES ? spec : intern(specs, spec);
-    }
-
-    private Peer intern(Peer host) {
-        return intern(hosts, host);
     }
 
     private static <T> T intern(@Nullable T[] known, T value) {

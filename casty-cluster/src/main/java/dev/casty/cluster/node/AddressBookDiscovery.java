@@ -16,13 +16,13 @@ final class AddressBookDiscovery implements PeerDiscovery {
 
     AddressBookDiscovery(NodeComponents wiring, Authority authority) {
         this.wiring = wiring;
-        book = new AddressBook(wiring.sharding().storageId(), wiring.self().address(), authority, wiring.loop());
+        book = new AddressBook(wiring.sharding.storageId(), wiring.self.address(), authority, wiring.loop);
     }
 
     /** Registers this node once per journal generation, and finds the listed nodes that are not live peers yet. */
     void findListings(long generation, Consumer<List<Listing>> found) {
         book.publish(generation);
-        book.find(each -> wiring.sharding().storages().livePeer(each) != null, found);
+        book.find(each -> wiring.sharding.storages().livePeer(each) != null, found);
     }
 
     static List<NodeAddress> addressesOf(List<Listing> listings) {
@@ -36,7 +36,7 @@ final class AddressBookDiscovery implements PeerDiscovery {
 
     @Override
     public void start() {
-        wiring.loop().schedule(wiring.periodNanos(), this::poll);
+        wiring.loop.schedule(wiring.periodNanos(), this::poll);
     }
 
     /** Other nodes may have started at the same time as this one, or may have been down when it started. */
@@ -45,7 +45,7 @@ final class AddressBookDiscovery implements PeerDiscovery {
             if (!found.isEmpty()) {
                 wiring.introduceTo(found);
             }
-            wiring.loop().schedule(PERIODS_BETWEEN_POLLS * wiring.periodNanos(), this::poll);
+            wiring.loop.schedule(PERIODS_BETWEEN_POLLS * wiring.periodNanos(), this::poll);
         });
     }
 }

@@ -7,6 +7,7 @@ import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
+import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharedjournal.SharedJournalView;
@@ -19,7 +20,6 @@ import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.host.Watcher;
-import dev.casty.spi.Target;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -28,29 +28,17 @@ import org.jspecify.annotations.Nullable;
  * Handles the callbacks of the local actor system, such as journal lookups, stops and wake-ups, by passing them to the
  * directory or to the services of sharded actors. Thread-safe.
  */
-final class ClusterHost implements SystemHost {
-    private final NodeComponents wiring;
-    private final RefCodec refsInOwnStates;
-    private final RefCodec refsInShards;
-    private final AskFailures failures;
-    private final HandoverOrdering handovers;
-
-    ClusterHost(
-            NodeComponents wiring,
-            RefCodec refsInOwnStates,
-            RefCodec refsInShards,
-            AskFailures failures,
-            HandoverOrdering handovers) {
-        this.wiring = wiring;
-        this.refsInOwnStates = refsInOwnStates;
-        this.refsInShards = refsInShards;
-        this.failures = failures;
-        this.handovers = handovers;
-    }
+record ClusterHost(
+        NodeComponents wiring,
+        RefCodec refsInOwnStates,
+        RefCodec refsInShards,
+        AskFailures failures,
+        HandoverOrdering handovers)
+        implements SystemHost {
 
     @Override
     public ActorSystem system() {
-        return wiring.system();
+        return wiring.system;
     }
 
     @Override
@@ -59,17 +47,17 @@ final class ClusterHost implements SystemHost {
     }
 
     @Override
-    public Target targetOf(HostedActor cell) {
-        return wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType());
+    public NamedTarget targetOf(HostedActor cell) {
+        return wiring.targets.target(ActorPaths.nameOf(cell), cell.actorType());
     }
 
     @Override
     public @Nullable OpenJournal journal(String path, @Nullable OpenJournal own) {
         if (ShardedName.isKey(path)) {
-            return wiring.sharding().actors().journal();
+            return wiring.sharding.actors().journal();
         }
         // In a shared journal, the state of a node-local actor could not be attributed to its node.
-        return wiring.mode().sharesJournal() ? null : own;
+        return wiring.mode.sharesJournal() ? null : own;
     }
 
     @Override
@@ -83,8 +71,8 @@ final class ClusterHost implements SystemHost {
             return SystemHost.super.readForInspection(path); // a node-local actor, on a node with a shared journal
         }
         var found = new CompletableFuture<Stored>();
-        wiring.loop().execute(() -> {
-            var unused = wiring.sharding().peekState(path).whenComplete((stored, failure) -> {
+        wiring.loop.execute(() -> {
+            var unused = wiring.sharding.peekState(path).whenComplete((stored, failure) -> {
                 if (failure == null) {
                     found.complete(stored);
                 } else {
@@ -103,24 +91,24 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public void ownershipLost(HostedActor cell) {
-        wiring.loop().execute(() -> wiring.sharding().actors().lost(cell));
+        wiring.loop.execute(() -> wiring.sharding.actors().lost(cell));
     }
 
     @Override
     public void mayWaitForOtherNode() {
-        wiring.deadlocks().checkSoon();
+        wiring.deadlocks.checkSoon();
     }
 
     @Override
     public void release(HostedActor cell) {
-        cell.retire(wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType()));
+        cell.retire(targetOf(cell));
     }
 
     /** The other nodes forget their routes, so that their next spawn of the name reaches its owner. */
     @Override
     public void leavesTombstone(HostedActor cell) {
         if (ActorPaths.isClustered(cell)) {
-            wiring.sharding().invalidateRoutes(ActorPaths.nameOf(cell));
+            wiring.sharding.invalidateRoutes(ActorPaths.nameOf(cell));
         }
     }
 
@@ -134,12 +122,12 @@ final class ClusterHost implements SystemHost {
             return;
         }
         boolean leavesState = !isSharded && cell.leavesState();
-        wiring.loop().execute(() -> {
+        wiring.loop.execute(() -> {
             handovers.stopped(cell);
             if (isSharded) {
-                wiring.sharding().actors().onStopped(cell);
+                wiring.sharding.actors().onStopped(cell);
             } else {
-                wiring.directory().registrar().stopped(cell, leavesState);
+                wiring.directory.registrar().stopped(cell, leavesState);
             }
         });
     }
@@ -152,10 +140,9 @@ final class ClusterHost implements SystemHost {
             if (ShardedName.isKey(key) && ShardedName.parse(key).isChild()) {
                 adopted().ifPresent(actors -> actors.spawnAncestor(key));
             }
-            wiring.sharding().waker().wake(key);
+            wiring.sharding.waker().wake(key);
         } else {
-            wiring.loop()
-                    .execute(() -> wiring.directory().lookup().wake(names.getFirst(), names.subList(1, names.size())));
+            wiring.loop.execute(() -> wiring.directory.lookup().wake(names.getFirst(), names.subList(1, names.size())));
         }
     }
 
@@ -167,35 +154,35 @@ final class ClusterHost implements SystemHost {
     }
 
     private Optional<AdoptedActors> adopted() {
-        return wiring.local().ownJournal() instanceof SharedJournalView view && view.isAdapted()
-                ? Optional.of(new AdoptedActors(view, wiring.local(), wiring.targets()))
+        return wiring.local.ownJournal() instanceof SharedJournalView view && view.isAdapted()
+                ? Optional.of(new AdoptedActors(view, wiring.local, wiring.targets))
                 : Optional.empty();
     }
 
     @Override
     public @Nullable Object ownership(String path) {
         return ShardedName.isKey(path)
-                ? wiring.sharding().residence(path)
-                : wiring.directory().cells().ownership();
+                ? wiring.sharding.residence(path)
+                : wiring.directory.cells().ownership();
     }
 
     @Override
     public void uses(MarkedFeature feature) {
-        wiring.versions().uses(feature);
+        wiring.versions.uses(feature);
     }
 
     @Override
     public boolean hasLegacyPeers() {
-        return !wiring.links()
+        return !wiring.links
                 .negotiation()
-                .lacking(Capability.COLLECTION_EDITS, wiring.view().members())
+                .lacking(Capability.COLLECTION_EDITS, wiring.view.members())
                 .isEmpty();
     }
 
     @Override
     public void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {
-        var order = wiring.order();
-        wiring.items().messages().afterBacklog(receiver, () -> {
+        var order = wiring.order;
+        wiring.items.messages().afterBacklog(receiver, () -> {
             var name = receiver.isTerminating() ? "" : order.nameOf(receiver);
             if (!isReply) {
                 order.notifyInOrder(name, null, enqueue);
@@ -207,27 +194,27 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public void afterMessagesTo(Watcher watcher, Runnable notice) {
-        wiring.order().afterMessagesTo(watcher, notice);
+        wiring.order.afterMessagesTo(watcher, notice);
     }
 
     @Override
     public ShardedStates shardedStates() {
-        return wiring.shards();
+        return wiring.shards;
     }
 
     @Override
     public PeerChannel adminChannel() {
-        return wiring.admin();
+        return wiring.admin;
     }
 
     @Override
     public PeerChannel transactionChannel() {
-        return wiring.transactions();
+        return wiring.transactions;
     }
 
     @Override
     public @Nullable OpenJournal sharedJournal() {
-        return wiring.local().ownJournal() instanceof SharedJournalView view ? view.journal() : null;
+        return wiring.local.ownJournal() instanceof SharedJournalView view ? view.journal() : null;
     }
 
     @Override

@@ -40,15 +40,15 @@ final class ClusterKeyedActors implements KeyedSystem {
         var scope = scopes.get(key);
         if (scope == null) {
             scope = key.type().durable() ? storageScope(key).key() : "";
-            wiring.local().checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
+            wiring.local.checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
             scopes.put(key, scope);
         }
-        return wiring.targets().keyedTarget(scope.concat(name), key.type());
+        return wiring.targets.keyedTarget(scope.concat(name), key.type());
     }
 
     /** Returns the identity of a durable actor with an empty name. */
     private ShardedName storageScope(KeyType<?> key) {
-        if (wiring.mode().sharesJournal()) {
+        if (wiring.mode.sharesJournal()) {
             return ShardedName.ofShared("");
         }
         // The scope doesn't depend on the constructor arguments, and a listing has none.
@@ -71,6 +71,6 @@ final class ClusterKeyedActors implements KeyedSystem {
     }
 
     private StoredKeys stored(KeyType<?> key) {
-        return wiring.sharding().storage().storedKeys(key, storageScope(key), platform);
+        return wiring.sharding.storage().storedKeys(key, storageScope(key), platform);
     }
 }

@@ -46,21 +46,20 @@ final class ClusterMetrics {
 
     static List<Figure> of(NodeComponents wiring) {
         var figures = new ArrayList<Figure>();
-        figures.add(MEMBERS.of(wiring.view().members().size()));
-        figures.add(LINKS.of(wiring.links().all().stream()
+        figures.add(MEMBERS.of(wiring.view.members().size()));
+        figures.add(LINKS.of(wiring.links.all().stream()
                 .filter(PeerLink::isReachable)
-                .filter(each ->
-                        wiring.view().isLive(each.peer()) && !each.peer().equals(wiring.self()))
+                .filter(each -> wiring.view.isLive(each.peer()) && !each.peer().equals(wiring.self))
                 .count()));
-        wiring.versions()
+        wiring.versions
                 .protocols()
                 .forEach((member, version) -> figures.add(PROTOCOL.of("member", member, (long) version)));
-        var counters = wiring.transport().counters();
+        var counters = wiring.transport.counters();
         figures.add(RECEIVED.of(counters.bytesIn()));
         figures.add(SENT.of(counters.bytesOut()));
-        var owners = wiring.sharding().owners();
+        var owners = wiring.sharding.owners();
         if (owners != null) {
-            var replicas = ReplicatedStorage.of(wiring.sharding());
+            var replicas = ReplicatedStorage.of(wiring.sharding);
             replicas.filter(ReplicatedStorage::hasFounders)
                     .ifPresent(each ->
                             figures.add(FOUNDERS.of(each.role().founders().liveCount())));

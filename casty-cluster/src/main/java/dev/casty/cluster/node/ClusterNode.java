@@ -15,8 +15,8 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,10 +44,10 @@ public final class ClusterNode {
 
     ClusterNode(NodeComponents wiring) {
         this.wiring = wiring;
-        loop = wiring.loop();
-        local = wiring.local();
+        loop = wiring.loop;
+        local = wiring.local;
         leave = new GracefulLeave(wiring);
-        role = ReplicatedStorage.of(wiring.sharding())
+        role = ReplicatedStorage.of(wiring.sharding)
                 .map(ReplicatedStorage::role)
                 .orElseGet(CoordinationRole::new);
     }
@@ -61,13 +61,13 @@ public final class ClusterNode {
     }
 
     StorageMode mode() {
-        return wiring.mode();
+        return wiring.mode;
     }
 
     /** Starts the node and contacts the seeds. */
     void start(List<NodeAddress> seeds) {
         wiring.setSeeds(seeds);
-        wiring.transport().start(self(), wiring.peers());
+        wiring.transport.start(self(), wiring.peers);
         loop.execute(wiring::start);
     }
 
@@ -77,17 +77,17 @@ public final class ClusterNode {
 
     /** Returns whether this node has met a peer and has synchronized its directory. */
     boolean hasJoined() {
-        return members().size() > 1 && wiring.directory().antiEntropy().isSynced();
+        return members().size() > 1 && wiring.directory.antiEntropy().isSynced();
     }
 
     /** Announces its departure and closes, after its {@link #leave} or when all nodes stop together. */
     void closeWithOthers() {
         wiring.markClosing();
-        onLoop(wiring.sharding()::stop);
+        onLoop(wiring.sharding::stop);
         local.close();
-        onLoop(wiring.view()::leave);
+        onLoop(wiring.view::leave);
         onLoop(wiring::shutDownLinks);
-        wiring.transport().close();
+        wiring.transport.close();
     }
 
     /** Stops immediately without notifying any peer, as if the process were killed. */
@@ -95,10 +95,10 @@ public final class ClusterNode {
         wiring.markClosing();
         // Otherwise actors would wait for replies that can no longer arrive.
         onLoop(() -> {
-            wiring.sharding().stop();
+            wiring.sharding.stop();
             wiring.shutDownLinks();
         });
-        wiring.transport().close();
+        wiring.transport.close();
         local.close();
     }
 
@@ -121,23 +121,22 @@ public final class ClusterNode {
 
     /** Returns whether all other members have reported their actor constructors. */
     boolean hasHeardFromOthers() {
-        var others = members().stream().filter(each -> !each.equals(self())).toList();
-        return wiring.match().hasHeardFrom(others);
+        return wiring.match.hasHeardFrom(wiring.view.others());
     }
 
     /** Returns why this application version and another node's can't run each other's actors, if so. */
     Optional<String> incompatibility() {
-        return wiring.match().incompatibility();
+        return wiring.match.incompatibility();
     }
 
     /** Returns why this node must not host replicas, if so. */
     Optional<String> journalProblem() {
-        return wiring.discovery().foreignJournal().or(wiring.sharding().storage()::journalProblem);
+        return wiring.discovery.foreignJournal().or(wiring.sharding.storage()::journalProblem);
     }
 
     /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
     void recordClusterId() {
-        if (wiring.discovery() instanceof SharedJournalDiscovery shared) {
+        if (wiring.discovery instanceof SharedJournalDiscovery shared) {
             await(LOOKUP_TIMEOUT_NANOS, shared.clusterId()::record);
         }
     }
@@ -150,18 +149,18 @@ public final class ClusterNode {
 
     /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
     long nanosWithoutLease() {
-        var owners = wiring.sharding().owners();
+        var owners = wiring.sharding.owners();
         return owners == null ? 0 : owners.nanosSinceLeaseExpiry();
     }
 
     /** Returns whether this node has just started and is about to take part in shard ownership. */
     boolean isStarting() {
-        return wiring.sharding().isStarting();
+        return wiring.sharding.isStarting();
     }
 
     /** Lets this node take its share of the shards, and starts reminders and redelivery. */
     void startBackgroundWork() {
-        wiring.sharding().hold().release();
+        wiring.sharding.hold().release();
         local.startBackgroundWork();
     }
 
@@ -172,49 +171,44 @@ public final class ClusterNode {
 
     /** Returns the storage of a node whose mode has founders. */
     ReplicatedStorage replicas() {
-        return ReplicatedStorage.of(wiring.sharding()).orElseThrow();
+        return ReplicatedStorage.of(wiring.sharding).orElseThrow();
     }
 
     /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
     boolean replaceFounders() {
-        return replace(role::replaceFounders);
+        return awaitResult(REPLACE_TIMEOUT_NANOS, false, role::replaceFounders);
     }
 
     /** Like {@link #replaceFounders()}, and also changes the number of founders. */
     boolean replaceFounders(int number) {
-        return replace(done -> role.replaceFounders(number, done));
+        return awaitResult(REPLACE_TIMEOUT_NANOS, false, done -> role.replaceFounders(number, done));
     }
 
-    private boolean replace(Consumer<Consumer<Boolean>> replacement) {
-        var replaced = new AtomicBoolean();
+    /** Like {@link #await}, for a task with a result. */
+    private <T> T awaitResult(long nanos, T onTimeout, Consumer<Consumer<T>> task) {
+        var result = new CompletableFuture<T>();
         await(
-                REPLACE_TIMEOUT_NANOS,
-                done -> replacement.accept(succeeded -> {
-                    replaced.set(succeeded);
+                nanos,
+                done -> task.accept(value -> {
+                    result.complete(value);
                     done.run();
                 }));
-        return replaced.get();
+        return result.getNow(onTimeout);
     }
 
     /** Returns this node and the nodes that the coordination store lists. Blocks briefly; call it before the start. */
     List<NodeAddress> findNodes() {
-        var found = new AtomicReference<>(List.<NodeAddress>of());
-        await(
-                LOOKUP_TIMEOUT_NANOS,
-                done -> wiring.discovery().findListed(nodes -> {
-                    found.set(nodes);
-                    done.run();
-                }));
-        return Stream.concat(found.get().stream(), Stream.of(self().address())).toList();
+        List<NodeAddress> found = awaitResult(LOOKUP_TIMEOUT_NANOS, List.of(), wiring.discovery::findListed);
+        return Stream.concat(found.stream(), Stream.of(self().address())).toList();
     }
 
     /** Returns all members, including this node. */
     List<Peer> members() {
-        return wiring.view().members();
+        return wiring.view.members();
     }
 
     public Peer self() {
-        return wiring.self();
+        return wiring.self;
     }
 
     String id() {
@@ -227,7 +221,7 @@ public final class ClusterNode {
 
     /** Returns the clustered actor with this name, creating it if necessary. */
     <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
-        return wiring.targets().actor(name, spec);
+        return wiring.targets.actor(name, spec);
     }
 
     /** Stops an actor that may be on another node. */
@@ -246,28 +240,27 @@ public final class ClusterNode {
      * again, and a simulation would not be reproducible. Simulations therefore don't cover the eviction of targets.
      */
     public void keepTargets() {
-        wiring.targets().keepTargets();
+        wiring.targets.keepTargets();
     }
 
     /** For a simulation, whose nodes start on the test's class path, which need not share a class with a deployed release. */
     public void acceptAnyApplication() {
-        wiring.match().acceptAnyApplication();
+        wiring.match.acceptAnyApplication();
     }
 
     /** Returns how many peers this node keeps a link for. */
     public int knownPeers() {
-        return wiring.links().all().size();
+        return wiring.links.all().size();
     }
 
     /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
     public int knownActors() {
-        return wiring.directory().registrar().size()
-                + wiring.sharding().actors().knownCount();
+        return wiring.directory.registrar().size() + wiring.sharding.actors().knownCount();
     }
 
     /** Returns how many nodes the shards are distributed over, as far as this node knows. */
     public int rosterSize() {
-        var owners = wiring.sharding().owners();
+        var owners = wiring.sharding.owners();
         return owners == null ? 0 : owners.rosterSize();
     }
 

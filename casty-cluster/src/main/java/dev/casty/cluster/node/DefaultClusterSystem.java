@@ -184,7 +184,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         } else {
             var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
             requireOwnJournal();
-            security.publish(node.mode(), address(), node.wiring().loop());
+            security.publish(node.mode(), address(), node.wiring().loop);
             node.start(seeds.distinct().toList());
         }
         new JoinWait(node, config).await();
@@ -194,7 +194,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     }
 
     private void requireOwnJournal() {
-        node.wiring().discovery().foreignJournal().ifPresent(reason -> {
+        node.wiring().discovery.foreignJournal().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
     }

@@ -47,8 +47,8 @@ final class GracefulLeave {
 
     GracefulLeave(NodeComponents wiring) {
         this.wiring = wiring;
-        loop = wiring.loop();
-        local = wiring.local();
+        loop = wiring.loop;
+        local = wiring.local;
     }
 
     /** Returns what the other nodes lacked at the end of the last attempt to leave, and what to do about it. */
@@ -60,7 +60,7 @@ final class GracefulLeave {
     void requireEnoughNodes() {
         var obstacles = handover().map(each -> describe(each::obstacles)).orElse(List.of());
         if (!obstacles.isEmpty()) {
-            throw new IncompleteHandoverException(wiring.self().address() + " keeps running, because "
+            throw new IncompleteHandoverException(wiring.self.address() + " keeps running, because "
                     + String.join("; and ", obstacles) + ". Start another node with a journal first");
         }
     }
@@ -68,7 +68,7 @@ final class GracefulLeave {
     /** Waits until the other nodes no longer need this node. Throws if they still do when the timeouts expire. */
     void runSafely() {
         run(risks -> {
-            problem = wiring.self().address() + " can't leave safely yet: " + risks + ". It keeps running and continues"
+            problem = wiring.self.address() + " can't leave safely yet: " + risks + ". It keeps running and continues"
                     + " the handover. Make sure that enough other nodes are running and reachable, and try again";
             throw new IncompleteHandoverException(problem);
         });
@@ -78,7 +78,7 @@ final class GracefulLeave {
     void run() {
         run(risks -> {
             boolean isTimeout = !risks.isInherent();
-            problem = wiring.self().address()
+            problem = wiring.self.address()
                     + (isTimeout
                             ? " is stopping before its handover to other nodes is complete: "
                             : " is stopping, but ")
@@ -101,43 +101,43 @@ final class GracefulLeave {
 
     private void run(Consumer<Risks> onRisks) {
         problem = null;
-        long workDeadline = local.nanoTime() + wiring.settings().drainTimeoutNanos();
+        long workDeadline = local.nanoTime() + wiring.settings.drainTimeoutNanos();
         boolean isLast = isAlone();
         if (!isLast) {
             handover().ifPresent(each -> handOver(each, workDeadline, onRisks));
         }
         wiring.markLeaving();
         local.stopActors(Math.max(0, workDeadline - local.nanoTime()));
-        if (isLast && !wiring.mode().hasFounders()) {
+        if (isLast && !wiring.mode.hasFounders()) {
             resign();
         }
         if (!await(STEP_TIMEOUT_NANOS, this::handOverUnownedStates) && !isAlone()) {
             onRisks.accept(new Risks(List.of("other nodes may lack the latest changes of its ONE actors"), false));
         }
-        await(STEP_TIMEOUT_NANOS, () -> !wiring.watches().hasRelays() || isAlone());
+        await(STEP_TIMEOUT_NANOS, () -> !wiring.watches.hasRelays() || isAlone());
         await(STEP_TIMEOUT_NANOS, flushed -> {
-            wiring.watches().abandonRelays();
+            wiring.watches.abandonRelays();
             flushLinks(flushed);
         });
     }
 
     private void handOverUnownedStates(Runnable onDone) {
-        wiring.sharding().announceLeaving();
-        wiring.sharding().storage().handover().handOverUnownedStates(onDone);
+        wiring.sharding.announceLeaving();
+        wiring.sharding.storage().handover().handOverUnownedStates(onDone);
     }
 
     private Optional<Handover> handover() {
-        var owners = wiring.sharding().owners();
+        var owners = wiring.sharding.owners();
         if (owners != null) {
-            handover.compareAndSet(null, new Handover(wiring.sharding(), owners));
+            handover.compareAndSet(null, new Handover(wiring.sharding, owners));
         }
         return Optional.ofNullable(handover.get());
     }
 
     private void handOver(Handover running, long workDeadline, Consumer<Risks> onRisks) {
-        long takeoverNanos = wiring.settings().takeoverNanos();
+        long takeoverNanos = wiring.settings.takeoverNanos();
         await(STEP_TIMEOUT_NANOS, started -> {
-            wiring.sharding().actors().beginLeave();
+            wiring.sharding.actors().beginLeave();
             running.start();
             started.run();
         });
@@ -152,7 +152,7 @@ final class GracefulLeave {
         }
         if (!running.isFinished() && !isAlone()) {
             resign();
-            loop.execute(wiring.sharding()::announceLeaving);
+            loop.execute(wiring.sharding::announceLeaving);
         }
         awaitLastMessages();
     }
@@ -164,7 +164,7 @@ final class GracefulLeave {
             LOG.warn(
                     "{} needs longer than leaveTimeout for its handover, and continues while that makes progress: {}."
                             + " If it is killed now, keep its journal",
-                    wiring.self().address(),
+                    wiring.self.address(),
                     new Risks(describe(running::risks), false));
         }
         while (nanosLeft.getAsLong() > 0 && !isOver.getAsBoolean()) {
@@ -186,31 +186,31 @@ final class GracefulLeave {
      * the journals at the next start.
      */
     private boolean isAlone() {
-        return wiring.view().isAlone() || wiring.isClosing();
+        return wiring.view.isAlone() || wiring.isClosing();
     }
 
     /** Releases the lease, so that the next owner need not wait for it to expire. */
     private void resign() {
         var resigned = new AtomicBoolean();
-        loop.execute(() -> wiring.sharding().resign(() -> resigned.set(true)));
+        loop.execute(() -> wiring.sharding.resign(() -> resigned.set(true)));
         await(STEP_TIMEOUT_NANOS, resigned::get);
     }
 
     private void awaitLastMessages() {
         await(STEP_TIMEOUT_NANOS, this::flushLinks);
         long deadline = local.nanoTime() + STEP_TIMEOUT_NANOS;
-        long lastAsk = wiring.pending().last();
+        long lastAsk = wiring.pending.last();
         await(STEP_TIMEOUT_NANOS, () -> wiring.isDrained(lastAsk));
         // Asks that were waiting for their actor's new location have been forwarded only now. The barriers behind them
         // are reached when they have been handled, which is before their changes are durable and their replies sent.
-        long lastForwarded = wiring.pending().last();
-        await(deadline - local.nanoTime(), () -> wiring.pending().isAnswered(lastForwarded));
+        long lastForwarded = wiring.pending.last();
+        await(deadline - local.nanoTime(), () -> wiring.pending.isAnswered(lastForwarded));
     }
 
     /** Runs a task once all messages in flight to and from the other nodes have arrived. Runs on the event loop. */
     private void flushLinks(Runnable onFlushed) {
-        var links = wiring.view().others().stream().map(wiring.links()::to).toList();
-        wiring.barriers().flush(links, onFlushed);
+        var links = wiring.view.others().stream().map(wiring.links::to).toList();
+        wiring.barriers.flush(links, onFlushed);
     }
 
     /** Starts a task on the event loop and waits for it. Returns false on timeout, or if no other node is left. */

@@ -27,20 +27,20 @@ final class Housekeeping {
     }
 
     void schedule() {
-        wiring.loop().schedule(PERIODS_BETWEEN_RUNS * swim.periodNanos(), this::run);
+        wiring.loop.schedule(PERIODS_BETWEEN_RUNS * swim.periodNanos(), this::run);
     }
 
     private void run() {
-        wiring.directory().registrar().expire(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
-        wiring.targets().expungeCollected();
-        wiring.links().sweep(wiring.view(), link -> {
+        wiring.directory.registrar().expire(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
+        wiring.targets.expungeCollected();
+        wiring.links.sweep(wiring.view, link -> {
             if (link.isReachable()) {
-                wiring.peers().onPeerDown(link.peer());
+                wiring.peers.onPeerDown(link.peer());
             }
             released.add(link.peer());
         });
         released.removeIf(this::isResolved);
-        wiring.versions().logChanges();
+        wiring.versions.logChanges();
         schedule();
     }
 
@@ -51,13 +51,13 @@ final class Housekeeping {
      * not been detected yet.
      */
     private boolean isResolved(Peer peer) {
-        if (wiring.view().isLive(peer)) {
+        if (wiring.view.isLive(peer)) {
             return true;
         }
-        if (wiring.view().remembers(peer)) {
+        if (wiring.view.remembers(peer)) {
             return false;
         }
-        wiring.sharding().network().forget(peer);
+        wiring.sharding.network().forget(peer);
         return true;
     }
 }

@@ -63,39 +63,39 @@ final class NodeComponents {
     /** The interval of the directory's anti-entropy comparison, in protocol periods. */
     private static final int PERIODS_TO_COMPARE = 5;
 
-    private final ActorSystem system;
-    private final Transport transport;
-    private final Loop loop;
-    private final Peer self;
+    final ActorSystem system;
+    final Transport transport;
+    final Loop loop;
+    final Peer self;
     private final SwimSettings swim;
-    private final OwnershipSettings settings;
-    private final StorageMode mode;
-    private final PeerEventDispatcher peers;
-    private final MembershipView view;
-    private final Relays detours;
-    private final PeerLinks links;
-    private final HostedSystem local;
-    private final PendingAsks pending = new PendingAsks();
-    private final RemoteBarriers barriers = new RemoteBarriers();
-    private final RouteOrder order = new RouteOrder(this::targets);
-    private final RemoteWatches watches = new RemoteWatches(order);
+    final OwnershipSettings settings;
+    final StorageMode mode;
+    final PeerEventDispatcher peers;
+    final MembershipView view;
+    final Relays detours;
+    final PeerLinks links;
+    final HostedSystem local;
+    final PendingAsks pending = new PendingAsks();
+    final RemoteBarriers barriers = new RemoteBarriers();
+    final RouteOrder order = new RouteOrder(this::targets);
+    final RemoteWatches watches = new RemoteWatches(order);
     private final HandoverOrdering handovers = new HandoverOrdering();
-    private final LostMessages lost;
-    private final NamedTargets targets;
-    private final DirectoryServices directory;
-    private final ShardServices sharding;
-    private final PeerDiscovery discovery;
-    private final MixedVersions versions;
-    private final InspectionRequests inspection;
-    private final RequestChannel admin;
-    private final RequestChannel transactions;
-    private final NodeShards shards;
-    private final DistributedDeadlockDetector deadlocks;
-    private final ItemDispatcher items;
+    final LostMessages lost;
+    final NamedTargets targets;
+    final DirectoryServices directory;
+    final ShardServices sharding;
+    final PeerDiscovery discovery;
+    final MixedVersions versions;
+    final InspectionRequests inspection;
+    final RequestChannel admin;
+    final RequestChannel transactions;
+    final NodeShards shards;
+    final DistributedDeadlockDetector deadlocks;
+    final ItemDispatcher items;
     private volatile SeedStatus seeds;
     private volatile List<NodeAddress> contactAddresses = List.of();
-    private final ConnectFailureLog connectFailures;
-    private final ProgramCompatibility match;
+    final ConnectFailureLog connectFailures;
+    final ProgramCompatibility match;
     /** Whether the node is leaving, so that its actors without a shard stop in order to restart elsewhere. */
     private volatile boolean leaving;
 
@@ -172,15 +172,12 @@ final class NodeComponents {
         var factory = new ClusteredActorFactory(local, types, refsInSpecs, match);
 
         // Actors without a shard.
-        directory = new DirectoryServices(
-                self,
-                loop,
+        directory = DirectoryServices.create(
+                context,
                 view,
-                links,
                 factory,
                 targets,
                 handovers,
-                local,
                 refs,
                 limits,
                 this::checkScope,
@@ -237,104 +234,13 @@ final class NodeComponents {
 
     // ---- components
 
-    ActorSystem system() {
-        return system;
-    }
-
-    Transport transport() {
-        return transport;
-    }
-
-    Loop loop() {
-        return loop;
-    }
-
-    Peer self() {
-        return self;
-    }
-
-    PeerEventDispatcher peers() {
-        return peers;
-    }
-
-    MembershipView view() {
-        return view;
-    }
-
-    Relays detours() {
-        return detours;
-    }
-
-    PeerLinks links() {
-        return links;
-    }
-
-    ItemDispatcher items() {
-        return items;
-    }
-
-    LostMessages lost() {
-        return lost;
-    }
-
-    HostedSystem local() {
-        return local;
-    }
-
-    NamedTargets targets() {
+    /** For the components that are created before the targets. */
+    private NamedTargets targets() {
         return targets;
-    }
-
-    StorageMode mode() {
-        return mode;
-    }
-
-    OwnershipSettings settings() {
-        return settings;
     }
 
     long periodNanos() {
         return swim.periodNanos();
-    }
-
-    PeerDiscovery discovery() {
-        return discovery;
-    }
-
-    DirectoryServices directory() {
-        return directory;
-    }
-
-    ShardServices sharding() {
-        return sharding;
-    }
-
-    MixedVersions versions() {
-        return versions;
-    }
-
-    InspectionRequests inspection() {
-        return inspection;
-    }
-
-    RequestChannel transactions() {
-        return transactions;
-    }
-
-    RequestChannel admin() {
-        return admin;
-    }
-
-    NodeShards shards() {
-        return shards;
-    }
-
-    ProgramCompatibility match() {
-        return match;
-    }
-
-    ConnectFailureLog connectFailures() {
-        return connectFailures;
     }
 
     SeedStatus seeds() {
@@ -347,26 +253,6 @@ final class NodeComponents {
 
     private void locate(NamedTarget target) {
         (target.isSharded() ? sharding.locator() : directory.lookup()).locate(target);
-    }
-
-    DistributedDeadlockDetector deadlocks() {
-        return deadlocks;
-    }
-
-    PendingAsks pending() {
-        return pending;
-    }
-
-    RemoteBarriers barriers() {
-        return barriers;
-    }
-
-    RouteOrder order() {
-        return order;
-    }
-
-    RemoteWatches watches() {
-        return watches;
     }
 
     /**

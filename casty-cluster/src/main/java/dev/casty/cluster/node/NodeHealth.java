@@ -55,14 +55,14 @@ final class NodeHealth {
             }
         }
         reasons.addAll(localHealth.reasons());
-        reasons.addAll(node.wiring().versions().warnings());
+        reasons.addAll(node.wiring().versions.warnings());
         reasons.addAll(missingClasses());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
     }
 
     private Optional<Reason> exclusion() {
-        var owners = node.wiring().sharding().owners();
+        var owners = node.wiring().sharding.owners();
         return owners != null && owners.needsRestart()
                 ? Optional.of(new Reason(
                         "this node never reached the nodes that were running, so it doesn't take over now that they"
@@ -75,7 +75,7 @@ final class NodeHealth {
     private List<Reason> missingClasses() {
         var reasons = new ArrayList<Reason>();
         for (var member : node.members()) {
-            var missing = node.wiring().match().missingOn(member);
+            var missing = node.wiring().match.missingOn(member);
             if (!missing.isEmpty()) {
                 reasons.add(Reason.warning(
                         member.address() + " lacks the actor classes " + missing
@@ -94,7 +94,7 @@ final class NodeHealth {
 
     /** Most gaps are warnings, because other nodes can't serve those actors either. */
     private List<Reason> serviceGaps() {
-        var owners = node.wiring().sharding().owners();
+        var owners = node.wiring().sharding.owners();
         if (owners == null || leavingSince != null) {
             return List.of();
         }
@@ -102,7 +102,7 @@ final class NodeHealth {
     }
 
     private Reason toReason(ServiceGap gap) {
-        var since = wallTime().minusNanos(node.wiring().loop().nanoTime() - gap.sinceNanos());
+        var since = wallTime().minusNanos(node.wiring().loop.nanoTime() - gap.sinceNanos());
         return gap.affectsMost() ? new Reason(gap.text(), since, false) : Reason.warning(gap.text(), since);
     }
 
@@ -137,13 +137,12 @@ final class NodeHealth {
      * founders only then.
      */
     private Optional<Reason> missingMajority() {
-        var owners = node.wiring().sharding().owners();
+        var owners = node.wiring().sharding.owners();
         boolean isMissing = owners != null
                 && !owners.hasHeldLease()
                 && node.mode().hasFounders()
                 && leavingSince == null
-                && node.local().nanoTime() - startNanos
-                        > node.wiring().settings().takeoverNanos();
+                && node.local().nanoTime() - startNanos > node.wiring().settings.takeoverNanos();
         return isMissing && !absentFounders().isEmpty()
                 ? Optional.of(Reason.warning(describeMissingMajority(), startTime))
                 : Optional.empty();
@@ -155,14 +154,11 @@ final class NodeHealth {
         if (nanos == 0) {
             return Optional.empty();
         }
-        if (!node.mode().hasFounders()) {
-            return Optional.of(new Reason(
-                    authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail"
-                            + " on this node",
-                    wallTime().minusNanos(nanos),
-                    false));
-        }
-        return Optional.of(new Reason(describeMissingMajority(), wallTime().minusNanos(nanos), false));
+        var text = node.mode().hasFounders()
+                ? describeMissingMajority()
+                : authority() + " does not answer this node. Until it does, asks to the cluster's durable actors fail"
+                        + " on this node";
+        return Optional.of(new Reason(text, wallTime().minusNanos(nanos), false));
     }
 
     private String describeMissingMajority() {
@@ -172,7 +168,7 @@ final class NodeHealth {
                 + " answers this node. Until one does, asks to actors with QUORUM or ALL fail on this node"
                 + (absent.isEmpty()
                         ? "; all of them are members, so this may resolve in a few seconds"
-                        : ". Unreachable: " + node.wiring().connectFailures().describe(absent)
+                        : ". Unreachable: " + node.wiring().connectFailures.describe(absent)
                                 + ". Start the nodes that have stopped, with their journals");
     }
 

@@ -23,7 +23,6 @@ import dev.casty.inspect.SystemReport;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +40,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     @Override
     public SystemReport system() {
         var own = local.system();
-        return new SystemReport(own.name(), own.time(), wiring.system().health(), own.classes(), own.durable());
+        return new SystemReport(own.name(), own.time(), wiring.system.health(), own.classes(), own.durable());
     }
 
     @Override
@@ -81,13 +80,13 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
 
     @Override
     public Optional<OtherNodes> others() {
-        return Optional.of(wiring.inspection());
+        return Optional.of(wiring.inspection);
     }
 
     @Override
     public CompletableFuture<Optional<ClusterReport>> cluster() {
         var report = new CompletableFuture<Optional<ClusterReport>>();
-        wiring.transport().loop().execute(() -> {
+        wiring.loop.execute(() -> {
             try {
                 report.complete(Optional.of(report()));
             } catch (RuntimeException | Error e) {
@@ -98,13 +97,13 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     private ClusterReport report() {
-        var owners = wiring.sharding().owners();
+        var owners = wiring.sharding.owners();
         var owned = replicas()
                 .flatMap(ReplicatedStorage::ownership)
                 .map(QuorumOwnership::report)
                 .orElse(ReplicationReport.NONE);
         return new ClusterReport(
-                wiring.self().address().toString(),
+                wiring.self.address().toString(),
                 members(),
                 Duration.ofNanos(owners == null ? 0 : owners.nanosSinceLeaseExpiry()),
                 owned.actors(),
@@ -122,11 +121,11 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     private Optional<ReplicatedStorage> replicas() {
-        return ReplicatedStorage.of(wiring.sharding());
+        return ReplicatedStorage.of(wiring.sharding);
     }
 
     private List<Member> members() {
-        var alive = wiring.view().members().stream()
+        var alive = wiring.view.members().stream()
                 .map(Peer::address)
                 .map(Object::toString)
                 .toList();
@@ -146,7 +145,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     private Map<String, Integer> shares() {
         var shares = new HashMap<String, Integer>();
         for (int i = 0; i < SAMPLES; i++) {
-            var home = wiring.view().homeOf("sample-" + i);
+            var home = wiring.view.homeOf("sample-" + i);
             if (home != null) {
                 shares.merge(home.address().toString(), 1, Integer::sum);
             }
@@ -155,14 +154,12 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     private List<Change> changes(List<LoggedChange> moves) {
-        var local = wiring.local();
+        var local = wiring.local;
         long wall = local.wallMillis();
         long now = local.nanoTime();
-        var changes = new ArrayList<Change>();
-        Stream.concat(moves.stream(), events.recent().stream())
-                .forEach(each -> changes.add(
-                        new Change(Instant.ofEpochMilli(wall).minusNanos(now - each.nanoTime()), each.text())));
-        changes.sort(Comparator.comparing(Change::time).reversed());
-        return changes;
+        return Stream.concat(moves.stream(), events.recent().stream())
+                .map(each -> new Change(Instant.ofEpochMilli(wall).minusNanos(now - each.nanoTime()), each.text()))
+                .sorted(Comparator.comparing(Change::time).reversed())
+                .toList();
     }
 }

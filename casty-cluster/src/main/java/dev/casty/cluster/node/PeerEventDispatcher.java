@@ -39,46 +39,46 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
             return;
         }
         try {
-            if (!wiring.discovery().admits(from, lane, frame)) {
+            if (!wiring.discovery.admits(from, lane, frame)) {
                 return;
             }
             if (lane != Lane.CONTROL) {
-                var origin = wiring.detours().unwrap(from, frame);
+                var origin = wiring.detours.unwrap(from, frame);
                 var link = origin == null ? null : linkOf(origin);
                 if (link != null) {
                     link.receive(frame);
                 }
-            } else if (!wiring.sharding().storage().peers().onControlFrame(from, frame)) {
-                wiring.view().received(from, frame);
+            } else if (!wiring.sharding.storage().peers().onControlFrame(from, frame)) {
+                wiring.view.received(from, frame);
             }
         } catch (MalformedException e) {
-            wiring.transport().reject(from, String.valueOf(e.getMessage()));
+            wiring.transport.reject(from, String.valueOf(e.getMessage()));
         }
     }
 
     /** Returns the link to a known or joining peer. An unknown sender gets none, so it leaves no state; it resends. */
     private @Nullable PeerLink linkOf(Peer origin) {
-        var known = wiring.links().known(origin);
-        return known == null && wiring.view().remembers(origin) ? wiring.links().to(origin) : known;
+        var known = wiring.links.known(origin);
+        return known == null && wiring.view.remembers(origin) ? wiring.links.to(origin) : known;
     }
 
     @Override
     public void received(PeerLink from, ByteBuf item) {
-        wiring.items().received(from, item);
+        wiring.items.received(from, item);
     }
 
     @Override
     public void lost(PeerLink link, ByteBuf item) {
-        wiring.lost().lost(link, item);
+        wiring.lost.lost(link, item);
     }
 
     // ---- connections and membership
 
     @Override
     public void connected(Peer peer) {
-        wiring.connectFailures().clear(peer.address());
-        wiring.local().listeners().linkUp(peer.address().toString());
-        var link = wiring.links().known(peer);
+        wiring.connectFailures.clear(peer.address());
+        wiring.local.listeners().linkUp(peer.address().toString());
+        var link = wiring.links.known(peer);
         if (link != null) {
             link.reconnected();
         }
@@ -87,15 +87,15 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
     @Override
     public void connectFailed(NodeAddress address, ConnectFailure reason) {
         wiring.seeds().onConnectFailure(address, reason);
-        wiring.connectFailures().record(address, reason);
+        wiring.connectFailures.record(address, reason);
     }
 
     @Override
     public void refused(NodeAddress address) {
         connectFailed(address, ConnectFailure.NOT_LISTENING);
         if (!wiring.isClosing()) {
-            var peer = wiring.view().liveAt(address);
-            wiring.view().refused(address);
+            var peer = wiring.view.liveAt(address);
+            wiring.view.refused(address);
             if (peer != null) {
                 suspected(peer);
             }
@@ -104,8 +104,8 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
 
     @Override
     public void suspected(Peer peer) {
-        wiring.targets().onSuspected(peer);
-        wiring.sharding().network().onPeerSuspected(peer);
+        wiring.targets.onSuspected(peer);
+        wiring.sharding.network().onPeerSuspected(peer);
     }
 
     @Override
@@ -115,10 +115,10 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
             case JOINED -> onPeerUp(peer);
             case RECOVERED -> {
                 onPeerUp(peer);
-                wiring.directory().antiEntropy().compareWith(peer);
+                wiring.directory.antiEntropy().compareWith(peer);
             }
             case LEFT, FAILED -> {
-                wiring.local().listeners().linkDown(peer.address().toString());
+                wiring.local.listeners().linkDown(peer.address().toString());
                 onPeerDown(peer);
             }
         }
@@ -126,38 +126,38 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
     }
 
     private void onPeerUp(Peer peer) {
-        wiring.links().to(peer).recover();
-        wiring.sharding().network().onPeerUp(peer);
-        wiring.directory().handoff().appeared(peer);
+        wiring.links.to(peer).recover();
+        wiring.sharding.network().onPeerUp(peer);
+        wiring.directory.handoff().appeared(peer);
     }
 
     @Override
     public void forgottenBy(PeerLink link) {
         onPeerDown(link.peer());
-        if (wiring.view().isLive(link.peer())) {
+        if (wiring.view.isLive(link.peer())) {
             onPeerUp(link.peer());
-            wiring.directory().antiEntropy().compareWith(link.peer());
+            wiring.directory.antiEntropy().compareWith(link.peer());
         }
     }
 
     /** Stops waiting for a peer that has died, or has forgotten its session with this node. */
     void onPeerDown(Peer peer) {
-        var link = wiring.links().to(peer);
+        var link = wiring.links.to(peer);
         link.fail();
         failAsks(peer, link + " was declared dead");
-        wiring.barriers().failed(link);
-        wiring.watches().failed(peer);
-        wiring.directory().lookup().failed(peer);
-        wiring.directory().handoff().failed(peer);
-        wiring.targets().invalidate(link);
-        wiring.links().requests().failed(peer);
-        wiring.sharding().network().onLinkLost(peer);
-        wiring.sharding().locator().failed(peer);
-        wiring.sharding().network().onPeerDead(peer);
+        wiring.barriers.failed(link);
+        wiring.watches.failed(peer);
+        wiring.directory.lookup().failed(peer);
+        wiring.directory.handoff().failed(peer);
+        wiring.targets.invalidate(link);
+        wiring.links.requests().failed(peer);
+        wiring.sharding.storage().peers().onLinkLost(peer);
+        wiring.sharding.locator().failed(peer);
+        wiring.sharding.network().onPeerDead(peer);
     }
 
     void failAsks(Peer peer, String reason) {
-        for (var ask : wiring.pending().removeAllOf(peer)) {
+        for (var ask : wiring.pending.removeAllOf(peer)) {
             var text = ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + ": " + reason
                     + ". It may or may not have handled the message";
             boolean sharded = ShardedName.isKey(ask.asked().path());

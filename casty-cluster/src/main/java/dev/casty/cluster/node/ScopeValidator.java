@@ -87,9 +87,7 @@ final class ScopeValidator {
             throw new IllegalArgumentException(
                     "replicas must be at most " + Shard.MAX_REPLICAS + ", but was " + scope.replicas());
         }
-        if (scope.consistency() == Consistency.ONE
-                || node.wiring().sharding().owners() != null
-                || founders.bootstrap()) {
+        if (scope.consistency() == Consistency.ONE || node.wiring().sharding.owners() != null || founders.bootstrap()) {
             return spec;
         }
         if (isDevelopment && !scope.isSingleton()) {

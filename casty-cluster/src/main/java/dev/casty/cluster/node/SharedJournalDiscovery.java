@@ -36,17 +36,17 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
         this.wiring = wiring;
         journal = mode.view().journal();
         addressBook = new AddressBookDiscovery(wiring, mode.authority());
-        var self = wiring.self();
+        var self = wiring.self;
         // Not the configured authority, if there is one: the journal itself is what has to be checked.
-        var registers = new RegisterClient(Authority.in(journal), wiring.loop());
-        clusterId = new ClusterIdCheck(configuredId, self.address().toString(), registers, wiring.loop());
+        var registers = new RegisterClient(Authority.in(journal), wiring.loop);
+        clusterId = new ClusterIdCheck(configuredId, self.address().toString(), registers, wiring.loop);
         discovery = new Discovery(
                 self,
-                wiring.transport(),
-                new ProcessMarkers(self.uid(), wiring.match()::identifyingClasses, registers, journal::generation),
+                wiring.transport,
+                new ProcessMarkers(self.uid(), wiring.match::identifyingClasses, registers, journal::generation),
                 this,
                 wiring.periodNanos(),
-                wiring.settings().leaseNanos());
+                wiring.settings.leaseNanos());
     }
 
     ClusterIdCheck clusterId() {
@@ -105,13 +105,13 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
 
     @Override
     public boolean isListed() {
-        var owners = wiring.sharding().owners();
-        return owners != null && owners.isOnRoster(wiring.self().uid());
+        var owners = wiring.sharding.owners();
+        return owners != null && owners.isOnRoster(wiring.self.uid());
     }
 
     @Override
     public boolean remembers(Peer peer) {
-        return wiring.view().remembers(peer);
+        return wiring.view.remembers(peer);
     }
 
     @Override
@@ -121,11 +121,11 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
 
     @Override
     public void replay(Peer from, Lane lane, ByteBuf frame) {
-        wiring.peers().received(from, lane, frame);
+        wiring.peers.received(from, lane, frame);
     }
 
     @Override
     public void usesAnotherJournal(NodeAddress address) {
-        wiring.peers().connectFailed(address, ANOTHER_JOURNAL);
+        wiring.peers.connectFailed(address, ANOTHER_JOURNAL);
     }
 }

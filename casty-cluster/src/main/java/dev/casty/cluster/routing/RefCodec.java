@@ -190,17 +190,14 @@ public final class RefCodec implements Addresses, ExceptionTypes.Source {
     private @Nullable Target clustered(String path, ActorType<?, ?> type) {
         var name = path.substring(1);
         if (name.indexOf('/') >= 0) {
-            var child = targets.get()
-                    .context()
-                    .local()
-                    .byPath(ShardedName.ofShared(name).key(), type);
+            var child = byPath(ShardedName.ofShared(name).key(), type);
             return child.isTopLevelRunning() ? child : null;
         }
         var known = targets.get().existingTarget(name);
         return known != null && known.isSpawnedHere() && known.type() == type ? known : null;
     }
 
-    private Target byPath(String path, ActorType<?, ?> type) {
+    private HostedPath byPath(String path, ActorType<?, ?> type) {
         return targets.get().context().local().byPath(path, type);
     }
 

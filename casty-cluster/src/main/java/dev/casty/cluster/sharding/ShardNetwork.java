@@ -167,12 +167,6 @@ public final class ShardNetwork implements StoreNetwork {
         }
     }
 
-    /** Handles a peer that was declared dead, so that messages in flight to it are lost. */
-    public void onLinkLost(Peer peer) {
-
-        storage.peers().onLinkLost(peer);
-    }
-
     /** Starts the failover from a dead peer. Called after all other components have been notified. */
     public void onPeerDead(Peer peer) {
         onPeerSuspected(peer);

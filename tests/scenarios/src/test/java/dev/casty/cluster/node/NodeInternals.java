@@ -25,13 +25,13 @@ public final class NodeInternals {
 
     private static <T> T onLoop(ClusterSystem system, Supplier<T> question) {
         return CompletableFuture.supplyAsync(
-                        question, node(system).wiring().transport().loop()::execute)
+                        question, node(system).wiring().transport.loop()::execute)
                 .join();
     }
 
     /** Whether a replicated actor is passivated on this node, which would reactivate it. */
     public static boolean isPassivated(ClusterSystem system, String key) {
-        return onLoop(system, () -> node(system).wiring().sharding().actors().isPassivatedHere(key));
+        return onLoop(system, () -> node(system).wiring().sharding.actors().isPassivatedHere(key));
     }
 
     /**
@@ -40,7 +40,7 @@ public final class NodeInternals {
      */
     public static boolean expireLeaseDuringPassivation(ClusterSystem system, String key) {
         return onLoop(system, () -> {
-            var cell = node(system).wiring().sharding().actors().hosted(key);
+            var cell = node(system).wiring().sharding.actors().hosted(key);
             long end = System.nanoTime() + TIMEOUT_NANOS;
             while (cell != null && !cell.hasPassivated() && System.nanoTime() < end) {
                 LockSupport.parkNanos(CHECK_NANOS);
@@ -48,7 +48,7 @@ public final class NodeInternals {
             if (cell == null || !cell.hasPassivated()) {
                 return false;
             }
-            Objects.requireNonNull(node(system).wiring().sharding().owners())
+            Objects.requireNonNull(node(system).wiring().sharding.owners())
                     .shards()
                     .leaseLost();
             return true;
@@ -58,12 +58,12 @@ public final class NodeInternals {
     /** Makes a node hand its directory entries to a peer again, as it may do twice when a partition heals. */
     public static void repeatHandoff(ClusterSystem from, ClusterSystem to) {
         var wiring = node(from).wiring();
-        wiring.loop().execute(() -> wiring.directory().handoff().appeared(node(to).self()));
+        wiring.loop.execute(() -> wiring.directory.handoff().appeared(node(to).self()));
     }
 
     /** Makes a node reject owner lookups that were sent to other nodes. Lookups are numbered from 1. */
     public static void forgeRejections(ClusterSystem impostor, ClusterSystem asker, int questions) {
-        var link = node(impostor).wiring().links().to(node(asker).self());
+        var link = node(impostor).wiring().links.to(node(asker).self());
         for (int number = 1; number <= questions; number++) {
             int answered = number;
             link.send(out -> {
