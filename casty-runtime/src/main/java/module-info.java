@@ -73,6 +73,7 @@ module dev.casty {
     exports dev.casty.runtime.storage.journal to
             dev.casty.cluster,
             dev.casty.journal.tool,
+            dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.storage.readmodel to
             dev.casty.cluster,

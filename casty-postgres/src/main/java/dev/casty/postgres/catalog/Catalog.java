@@ -231,7 +231,7 @@ public final class Catalog implements AutoCloseable {
 
     /** Only an SQL view can still differ after its statements have succeeded. */
     private Outcome reportDependents(CatalogItem item, DatabaseConnection connection) throws SQLException {
-        var names = connection.query(SqlView.dependents(item.relation()), row -> row.getString(1));
+        var names = connection.queryStrings(SqlView.dependents(item.relation()));
         problems.report(
                 item,
                 "it keeps its earlier ones for " + String.join(", ", names) + ". Reading a removed or retyped column"

@@ -110,6 +110,6 @@ record ViewItems(ViewTable view, Tables tables) {
                         Need.WANTED,
                         tables.name(view.index(each)),
                         rows(),
-                        tables.expand(view.createIndex(each, tables, false))));
+                        tables.expand(view.createIndex(each, tables))));
     }
 }

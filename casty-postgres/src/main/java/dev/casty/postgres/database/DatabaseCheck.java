@@ -51,12 +51,7 @@ public final class DatabaseCheck {
 
     /** Records the database of one of the journal's connections. */
     public void identify(DatabaseConnection connection) throws SQLException {
-        accepted = identityOf(new Session() {
-            @Override
-            public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
-                return connection.query(sql, mapper).getFirst();
-            }
-        });
+        accepted = identityOf(connection::queryOne);
     }
 
     /** Returns the value of {@link #SERVER} that is known to be the journal's database. */
@@ -74,11 +69,7 @@ public final class DatabaseCheck {
         var actual = identityOf(new Session() {
             @Override
             public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
-                try (var statement = connection.createStatement();
-                        var row = statement.executeQuery(sql)) {
-                    row.next();
-                    return mapper.map(row);
-                }
+                return PlainJdbc.queryOne(connection, sql, mapper);
             }
         });
         if (!actual.matches(accepted) && actual.database().equals(accepted.database())) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -260,9 +261,29 @@ public final class DatabaseConnection implements ConnectionHolder {
         return rows;
     }
 
+    /** Runs a statement that returns one row. */
+    public <T> T queryOne(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
+        return query(sql, mapper, parameters).getFirst();
+    }
+
+    /** Runs a statement and returns its first row, if there is one. */
+    public <T> Optional<T> queryFirst(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
+        return query(sql, mapper, parameters).stream().findFirst();
+    }
+
+    /** Runs a statement that returns one column of text. */
+    public List<String> queryStrings(String sql, Object... parameters) throws SQLException {
+        return query(sql, row -> row.getString(1), parameters);
+    }
+
+    /** Returns whether a table exists. Its name is given without the prefix. */
+    public boolean hasTable(String table) throws SQLException {
+        return queryLong("SELECT count(to_regclass(?))", tables.name(table)) > 0;
+    }
+
     /** Runs a statement that returns one number. */
     public long queryLong(String sql, Object... parameters) throws SQLException {
-        return query(sql, row -> row.getLong(1), parameters).getFirst();
+        return queryOne(sql, row -> row.getLong(1), parameters);
     }
 
     /** Runs a statement and returns the number of rows it has changed. */
@@ -283,13 +304,7 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     /** Returns one text value, which the session's own settings apply to. */
     String queryOutsideTransaction(String sql) throws SQLException {
-        return roundTrip(() -> {
-            try (var statement = connection.createStatement();
-                    var row = statement.executeQuery(sql)) {
-                row.next();
-                return row.getString(1);
-            }
-        });
+        return roundTrip(() -> PlainJdbc.queryOne(connection, sql, row -> row.getString(1)));
     }
 
     /** Returns the statement, positioned at the result of {@code sql}. */

@@ -21,9 +21,7 @@ public final class EncodingCheck {
      * @throws JournalException if the encoding is refused
      */
     public static void run(DatabaseConnection connection, boolean hasViews) throws SQLException {
-        var encoding = connection
-                .query("SELECT current_setting('server_encoding')", row -> row.getString(1))
-                .getFirst();
+        var encoding = connection.queryOne("SELECT current_setting('server_encoding')", row -> row.getString(1));
         if (SUPPORTED.contains(encoding)) {
             return;
         } else if (hasViews) {

@@ -90,13 +90,7 @@ public record IdentitySequence(String table, String column, String highest, Stri
             @Override
             public <T> List<T> run(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters)
                     throws SQLException {
-                try (var statement = connection.prepareStatement(sql)) {
-                    for (int i = 0; i < parameters.length; i++) {
-                        statement.setObject(i + 1, parameters[i]);
-                    }
-                    statement.execute();
-                    return DatabaseConnection.rows(statement, mapper);
-                }
+                return PlainJdbc.query(connection, sql, mapper, parameters);
             }
         };
     }

@@ -73,9 +73,7 @@ public final class Migrator {
             LOG.info(
                     "The tables {} in the database {} {} version {}",
                     tables.describe(),
-                    connection
-                            .query("SELECT current_database()", row -> row.getString(1))
-                            .getFirst(),
+                    connection.queryOne("SELECT current_database()", row -> row.getString(1)),
                     version == 0 ? "didn't exist, and were created with" : "were migrated to",
                     version == 0 ? Schema.LATEST : needed);
         } catch (SQLException e) {

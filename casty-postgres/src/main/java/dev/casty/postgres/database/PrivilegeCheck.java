@@ -45,7 +45,7 @@ final class PrivilegeCheck {
     /** Fails if the schema exists and the user may not access it. */
     static void requireUsage(DatabaseConnection connection) throws SQLException {
         var schema = connection.tables().schema();
-        var users = connection.query(WITHOUT_USAGE, row -> row.getString(1), schema);
+        var users = connection.queryStrings(WITHOUT_USAGE, schema);
         if (!users.isEmpty()) {
             throw SqlErrorKind.permissionDenied("the user " + users.getFirst() + " may not use the schema " + schema
                     + ". Run GRANT USAGE ON SCHEMA " + Tables.quote(schema) + " TO " + users.getFirst());

@@ -21,12 +21,10 @@ public final class RegistryTable {
 
     public static Access access(DatabaseConnection connection) throws SQLException {
         return connection
-                .query(
+                .queryFirst(
                         PRIVILEGES,
                         row -> row.getBoolean(1) ? Access.GRANTED : Access.DENIED,
                         connection.tables().name("view"))
-                .stream()
-                .findFirst()
                 .orElse(Access.MISSING);
     }
 

@@ -60,8 +60,7 @@ public final class SearchPath {
     }
 
     private static void requireOwn(DatabaseConnection connection, Tables tables, String first) throws SQLException {
-        var owner = connection.query(
-                "SELECT name FROM " + tables.name("writer") + " WHERE id = " + OWNER_ROW, row -> row.getString(1));
+        var owner = connection.queryStrings("SELECT name FROM " + tables.name("writer") + " WHERE id = " + OWNER_ROW);
         if (!owner.isEmpty() && !first.equals(owner.getFirst())) {
             throw new JournalException("the search path begins with the schema " + first + ", but leads to the tables "
                     + tables.describe() + " of an application whose schema is " + owner.getFirst() + ". Set schema(\""

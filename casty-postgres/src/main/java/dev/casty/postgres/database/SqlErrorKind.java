@@ -78,6 +78,11 @@ public enum SqlErrorKind {
         return new SQLException(message, OTHER_DATABASE);
     }
 
+    /** Reports an unchecked failure as an outage, so that its connection is replaced. */
+    public static SQLException unexpected(Throwable cause) {
+        return new SQLException("unexpected failure: " + cause, "08003", cause);
+    }
+
     /** Returns whether the error may pass without an operator, as an outage or a failover does. */
     public static boolean healsByWaiting(SQLException error) {
         var state = String.valueOf(error.getSQLState());

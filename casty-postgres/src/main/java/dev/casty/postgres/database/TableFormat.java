@@ -77,8 +77,7 @@ public enum TableFormat {
 
     /** Returns the format that the tables have now. */
     static TableFormat read(DatabaseConnection connection) throws SQLException {
-        var columns = connection.query(
-                COLUMNS, row -> row.getString(1), connection.tables().name("entry"));
+        var columns = connection.queryStrings(COLUMNS, connection.tables().name("entry"));
         return Stream.of(values())
                 .filter(each -> columns.contains(each.piecesColumn))
                 .findFirst()

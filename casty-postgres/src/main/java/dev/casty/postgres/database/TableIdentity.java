@@ -26,7 +26,7 @@ record TableIdentity(int databaseHash, Instant created, String description) {
         if (!new Migrator(connection).exists("version")) {
             return Optional.empty();
         }
-        return connection.query(READ, TableIdentity::of).stream().findFirst();
+        return connection.queryFirst(READ, TableIdentity::of);
     }
 
     private static TableIdentity of(ResultSet row) throws SQLException {

@@ -152,8 +152,8 @@ public final class ViewTable {
     }
 
     /** Returns the statement that creates a column's index. */
-    public String createIndex(Column column, Tables tables, boolean concurrently) {
-        return "CREATE INDEX " + (concurrently ? "CONCURRENTLY " : "") + "IF NOT EXISTS "
+    public String createIndex(Column column, Tables tables) {
+        return "CREATE INDEX IF NOT EXISTS "
                 + Tables.quote(tables.prefix() + index(column)) + " ON " + placeholder() + " (" + column.name()
                 + ", key) WHERE listed;\n";
     }

@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableStates;
+import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -71,11 +72,6 @@ final class Committer implements AutoCloseable {
     /** A batch without a response, and whether its receipts have already failed. */
     private record InDoubt(List<EntryRun> runs, boolean hasFailed) {}
 
-    /** Work other than a batch that must be ordered with the batches. */
-    interface Work<T> {
-        T run(DatabaseConnection connection) throws SQLException;
-    }
-
     Committer(
             WriterSession first,
             Reconnecting<WriterSession> sessions,
@@ -111,8 +107,11 @@ final class Committer implements AutoCloseable {
         return inDoubt != null && inDoubt.runs().stream().anyMatch(query::dependsOn);
     }
 
-    /** Runs the work once on the writer's connection, while this process has the lease. */
-    <T> T perform(Work<T> work) throws SQLException {
+    /**
+     * Runs work other than a batch that must be ordered with the batches. It runs once on the writer's connection,
+     * while this process has the lease.
+     */
+    <T> T perform(ConnectionPool.Use<T> work) throws SQLException {
         long deadline = deadline(System.nanoTime());
         return onConnection(connection -> {
             requireLease(connection, deadline);
@@ -126,7 +125,7 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    private <T> T onConnection(Work<T> work) throws SQLException {
+    private <T> T onConnection(ConnectionPool.Use<T> work) throws SQLException {
         if (terminalFailure != null) {
             throw terminalFailure;
         }
@@ -170,7 +169,7 @@ final class Committer implements AutoCloseable {
             // This is the terminal failure now.
         } catch (RuntimeException | Error e) {
 
-            beginOutage(unexpected(e), System.nanoTime());
+            beginOutage(SqlErrorKind.unexpected(e), System.nanoTime());
         }
     }
 
@@ -198,7 +197,7 @@ final class Committer implements AutoCloseable {
                 failPermanently(e);
             } catch (RuntimeException | Error e) {
                 markFailed();
-                beginOutage(unexpected(e), startNanos);
+                beginOutage(SqlErrorKind.unexpected(e), startNanos);
                 throw e;
             }
         }
@@ -260,10 +259,6 @@ final class Committer implements AutoCloseable {
     /** The next session finds out whether another process has taken over or commits were lost. */
     private static SQLException leaseChanged() {
         return new SQLException("the lease of this process was changed or restored", "08003");
-    }
-
-    private static SQLException unexpected(Throwable cause) {
-        return new SQLException("unexpected failure: " + cause, "08003", cause);
     }
 
     /** Resolves the batch in doubt if the session is new. Returns true if that batch can now be acknowledged. */

@@ -154,9 +154,7 @@ final class GroupCommitWriter implements AutoCloseable {
 
     /** Queues a query behind the earlier entries. */
     void enqueue(Query<?> query) {
-        if (!queue.submit(query)) {
-            query.fail(TaskQueue.closed());
-        }
+        query.submitTo(queue);
     }
 
     // ---- the writer thread

@@ -3,6 +3,7 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.catalog.Catalog;
+import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
@@ -102,7 +103,7 @@ final class JournalConnections implements AutoCloseable {
 
     /** Opens the views and the event log. They connect only when they are used. */
     PostgresReadModels readModels(WriterLease lease) {
-        return new PostgresReadModels(
+        return PostgresReadModels.create(
                 readModels,
                 registry,
                 loggedClasses,
@@ -239,7 +240,7 @@ final class JournalConnections implements AutoCloseable {
         }
     }
 
-    private <T> T withNewConnection(Committer.Work<T> setup) throws SQLException {
+    private <T> T withNewConnection(ConnectionPool.Use<T> setup) throws SQLException {
         var connection = connector.connect();
         try {
             return setup.run(connection);

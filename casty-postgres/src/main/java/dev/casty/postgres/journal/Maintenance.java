@@ -96,9 +96,8 @@ final class Maintenance implements AutoCloseable {
         var step = new Step(ROWS_PER_STEP, "-infinity");
         while (step.purged() == ROWS_PER_STEP && !loop.isStopped()) {
             var from = step.upTo();
-            step = await(connection -> connection
-                    .query(PURGE_ACTORS, row -> new Step(row.getLong(1), row.getString(2)), from)
-                    .getFirst());
+            step = await(connection ->
+                    connection.queryOne(PURGE_ACTORS, row -> new Step(row.getLong(1), row.getString(2)), from));
         }
     }
 
@@ -111,20 +110,17 @@ final class Maintenance implements AutoCloseable {
 
     /** Runs short work on a read connection, and blocks until it is done. */
     <T> T await(ConnectionPool.Use<T> work) {
-        var query = new Query<T>(context) {
-            @Override
-            public T execute(DatabaseConnection connection) throws SQLException {
-                try {
-                    return work.run(connection);
-                } catch (SQLException e) {
-                    if (SqlErrorKind.isPermissionDenied(e)) {
-                        // Unlike an outage, this must not cost the readers their connection.
-                        throw new JournalException(SqlErrorKind.describe(e), e);
-                    }
-                    throw e;
+        var query = Query.of(context, connection -> {
+            try {
+                return work.run(connection);
+            } catch (SQLException e) {
+                if (SqlErrorKind.isPermissionDenied(e)) {
+                    // Unlike an outage, this must not cost the readers their connection.
+                    throw new JournalException(SqlErrorKind.describe(e), e);
                 }
+                throw e;
             }
-        };
+        });
         readers.submit(query);
         return query.result().join();
     }

@@ -15,16 +15,14 @@ import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
-import dev.casty.postgres.journal.query.CountQuery;
 import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.FenceQuery;
 import dev.casty.postgres.journal.query.HeldWakeTimes;
-import dev.casty.postgres.journal.query.KeyPageQuery;
-import dev.casty.postgres.journal.query.KeysQuery;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.ReaderPool;
 import dev.casty.postgres.journal.query.StateQuery;
+import dev.casty.postgres.journal.query.StoredKeys;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.StateUpkeep;
 import dev.casty.postgres.readmodel.ViewRegistry;
@@ -42,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -134,13 +131,13 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     public CompletableFuture<Stored> readAsync(String key) {
         var problem = EntryRun.keyProblem(key);
         return problem == null
-                ? read(new StateQuery(key, context))
+                ? read(new StateQuery(key, context)).result()
                 : CompletableFuture.failedFuture(new JournalException(problem));
     }
 
-    private <T> CompletableFuture<T> read(Query<T> query) {
+    private <T> Query<T> read(Query<T> query) {
         writer.read(query);
-        return query.result();
+        return query;
     }
 
     /** Bypasses the writer's queue, because entries with an older token don't have to be waited for. */
@@ -150,27 +147,24 @@ public final class PostgresLog implements CommitJournal, ReadModels {
         return query.result().whenComplete((highest, failure) -> heldWakeTimes.takenOver(range));
     }
 
-    CompletableFuture<List<String>> keys(RangeFilter ranges) {
-        return read(new KeysQuery(ranges, context));
+    Query<List<String>> keys(RangeFilter ranges) {
+        return read(Query.of(context, connection -> StoredKeys.list(connection, ranges)));
     }
 
     @Override
     public Set<String> keys() {
-        try {
-            return Set.copyOf(keys(RangeFilter.ALL).join());
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof JournalException known ? known : e;
-        }
+        return Set.copyOf(keys(RangeFilter.ALL).await());
     }
 
     @Override
     public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
-        return read(new KeyPageQuery(prefix, cursor, limit, context));
+        return read(Query.of(context, connection -> StoredKeys.page(connection, prefix, cursor, limit)))
+                .result();
     }
 
     @Override
     public CompletableFuture<Long> countStates() {
-        return read(new CountQuery(context));
+        return read(Query.of(context, StoredKeys::count)).result();
     }
 
     @Override

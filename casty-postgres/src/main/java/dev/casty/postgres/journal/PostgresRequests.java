@@ -1,6 +1,5 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.RequestTableWatch;
 import dev.casty.postgres.database.TableFormat;
@@ -15,7 +14,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 
 /** The {@code once} requests in tables of version 4. Their rows are inserted by the batches. Thread-safe. */
@@ -46,12 +44,11 @@ final class PostgresRequests implements RequestStore {
 
     @Override
     public List<RequestRow> sample(String actor) {
-        return await(new Query<>(context) {
-            @Override
-            public List<RequestRow> execute(DatabaseConnection connection) throws SQLException {
-                return TableFormat.hasRequestTable(connection) ? RequestPages.firstPage(connection, actor) : List.of();
-            }
-        });
+        return await(Query.of(
+                context,
+                connection -> TableFormat.hasRequestTable(connection)
+                        ? RequestPages.firstPage(connection, actor)
+                        : List.of()));
     }
 
     /** Also erases the rows of all entries that were appended before this call. */
@@ -65,11 +62,7 @@ final class PostgresRequests implements RequestStore {
 
     private <T> T await(Query<T> query) {
         writer.read(query);
-        try {
-            return query.result().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof JournalException known ? known : e;
-        }
+        return query.await();
     }
 
     private static final class ErasePage extends Query<Optional<Range>> {

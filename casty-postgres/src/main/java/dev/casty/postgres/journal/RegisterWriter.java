@@ -74,9 +74,7 @@ final class RegisterWriter implements AutoCloseable {
     }
 
     void read(StateQuery query) {
-        if (!queue.submit(query)) {
-            query.fail(TaskQueue.closed());
-        }
+        query.submitTo(queue);
     }
 
     // ---- the register thread
@@ -132,7 +130,7 @@ final class RegisterWriter implements AutoCloseable {
             writes.forEach(each -> each.entry().refuse(cause));
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
-            var cause = failure(new SQLException("unexpected failure: " + e, "08003", e));
+            var cause = failure(SqlErrorKind.unexpected(e));
             writes.forEach(each -> each.entry().refuse(cause));
         }
         writes.forEach(each -> each.entry().complete());

@@ -1,10 +1,8 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.Health;
 import dev.casty.journal.Due;
+import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.KeyPage;
-import dev.casty.journal.Obstacle;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Connector;
@@ -18,28 +16,19 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.SharedCommitJournal;
-import dev.casty.runtime.storage.readmodel.LogStore;
-import dev.casty.runtime.storage.readmodel.ReadModels;
-import dev.casty.runtime.storage.readmodel.StoredCopies;
-import dev.casty.runtime.storage.readmodel.ViewStore;
-import dev.casty.runtime.storage.request.RequestStore;
-import dev.casty.telemetry.Figure;
-import dev.casty.telemetry.JournalWrite;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** A cluster node's view of tables that all nodes share. */
-public final class SharedLog implements SharedCommitJournal, ReadModels {
+public final class SharedLog extends ForwardingJournal implements SharedCommitJournal {
     private final PostgresLog log;
     private final RegisterWriter registers;
     private final Query.Context context;
 
     private SharedLog(PostgresLog log, RegisterWriter registers, Query.Context context) {
+        super(log);
         this.log = log;
         this.registers = registers;
         this.context = context;
@@ -70,18 +59,14 @@ public final class SharedLog implements SharedCommitJournal, ReadModels {
     }
 
     @Override
-    public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
-        return log.listKeys(prefix, cursor, limit);
-    }
-
-    @Override
-    public CompletableFuture<Long> countStates() {
-        return log.countStates();
-    }
-
-    @Override
     public CompletableFuture<Long> fence(int range, long token) {
         return log.fence(range, token);
+    }
+
+    /** Goes through {@link #commit}, because an entry without a claim belongs to a register. */
+    @Override
+    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        SharedCommitJournal.super.append(key, sequence, kind, payload, receipt);
     }
 
     @Override
@@ -118,28 +103,8 @@ public final class SharedLog implements SharedCommitJournal, ReadModels {
     }
 
     @Override
-    public Set<String> keys() {
-        return log.keys();
-    }
-
-    @Override
     public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
-        return log.keys(RangeFilter.of(ranges));
-    }
-
-    @Override
-    public int snapshotThresholdBytes() {
-        return log.snapshotThresholdBytes();
-    }
-
-    @Override
-    public boolean wakesActors() {
-        return true;
-    }
-
-    @Override
-    public boolean keepsQueryableStates() {
-        return true;
+        return log.keys(RangeFilter.of(ranges)).result();
     }
 
     @Override
@@ -150,61 +115,6 @@ public final class SharedLog implements SharedCommitJournal, ReadModels {
     @Override
     public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
         return log.due(RangeFilter.of(ranges), nowMillis, againMillis, max);
-    }
-
-    @Override
-    public @Nullable JournalException lost(String key) {
-        return log.lost(key);
-    }
-
-    @Override
-    public Optional<Obstacle> obstacle() {
-        return log.obstacle();
-    }
-
-    @Override
-    public boolean help(BooleanSupplier done) {
-        return log.help(done);
-    }
-
-    @Override
-    public void onWrite(Consumer<JournalWrite> listener) {
-        log.onWrite(listener);
-    }
-
-    @Override
-    public String kind() {
-        return log.kind();
-    }
-
-    @Override
-    public @Nullable ViewStore viewStore() {
-        return log.viewStore();
-    }
-
-    @Override
-    public @Nullable LogStore logStore() {
-        return log.logStore();
-    }
-
-    @Override
-    public RequestStore requestStore() {
-        return log.requestStore();
-    }
-
-    @Override
-    public List<Health.Reason> warnings() {
-        return log.warnings();
-    }
-
-    @Override
-    public StoredCopies storedCopies() {
-        return log.storedCopies();
-    }
-
-    @Override
-    public List<Figure> figures() {
-        return log.figures();
     }
 
     @Override

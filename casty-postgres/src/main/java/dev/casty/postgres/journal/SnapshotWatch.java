@@ -37,12 +37,9 @@ final class SnapshotWatch {
     /** Warns of a snapshot that is old, and that was already the oldest at the previous check. */
     boolean check(DatabaseConnection connection) throws SQLException {
         var before = last;
-        var oldest =
-                connection
-                        .query(OLDEST, row -> new Snapshot(row.getString(1), row.getLong(2), row.getString(3)))
-                        .stream()
-                        .findFirst()
-                        .orElse(null);
+        var oldest = connection
+                .queryFirst(OLDEST, row -> new Snapshot(row.getString(1), row.getLong(2), row.getString(3)))
+                .orElse(null);
         last = oldest;
         if (oldest == null
                 || before == null

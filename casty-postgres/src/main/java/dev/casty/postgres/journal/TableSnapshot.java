@@ -112,7 +112,7 @@ public final class TableSnapshot implements AutoCloseable {
 
     /** Returns the next page of keys that have a state, which is empty after the last key. */
     public List<String> keysAfter(String last) {
-        return query(() -> connection.query(NEXT_KEYS, row -> row.getString(1), last));
+        return query(() -> connection.queryStrings(NEXT_KEYS, last));
     }
 
     /** Returns the state of a key. */
@@ -152,31 +152,21 @@ public final class TableSnapshot implements AutoCloseable {
     }
 
     public boolean hasLoggedEvents() {
-        return query(() ->
-                hasEventTable() && connection.queryLong("SELECT count(*) FROM (SELECT FROM {event} LIMIT 1) e") > 0);
+        return query(() -> connection.hasTable("event")
+                && connection.queryLong("SELECT count(*) FROM (SELECT FROM {event} LIMIT 1) e") > 0);
     }
 
     /** Returns the number of outbox messages that have not been passed to their receivers. */
     public long outboxMessages() {
-        return query(() -> hasTable("outbox")
+        return query(() -> connection.hasTable("outbox")
                 ? connection.queryLong(
                         "SELECT count(*) FROM " + connection.tables().name("outbox"))
                 : 0);
     }
 
-    private boolean hasEventTable() throws SQLException {
-        return hasTable("event");
-    }
-
-    private boolean hasTable(String name) throws SQLException {
-        return connection.queryLong(
-                        "SELECT count(to_regclass(?))", connection.tables().name(name))
-                > 0;
-    }
-
     /** Returns an actor's logged events with a lower id, newest first, or the newest ones if the id is 0. */
     public List<LogRecord> eventsBefore(String key, long id, int limit) {
-        return query(() -> hasEventTable()
+        return query(() -> connection.hasTable("event")
                 ? EmitterHistory.read(connection, LogRecord.emitterOf(key), id, true, limit)
                 : List.of());
     }

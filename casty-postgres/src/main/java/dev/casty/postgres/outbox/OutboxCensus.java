@@ -127,9 +127,7 @@ public final class OutboxCensus {
         }
         boolean isFinished = true;
         try {
-            isFinished = add(connection
-                    .query(PAGE, OutboxCensus::read, lastPosition, pageRows)
-                    .getFirst());
+            isFinished = add(connection.queryOne(PAGE, OutboxCensus::read, lastPosition, pageRows));
         } catch (SQLException e) {
             var last = result;
             result = new Result(last.count(), last.countedNanos(), last.lastPageNanos(), SqlErrorKind.describe(e));

@@ -56,10 +56,8 @@ public final class SqlOutboxTable implements OutboxTable {
 
     @Override
     public Optional<String> epoch() throws SQLException {
-        return connection
-                .query("SELECT " + EPOCH + " FROM {outbox} ORDER BY position LIMIT 1", row -> row.getString(1))
-                .stream()
-                .findFirst();
+        return connection.queryFirst(
+                "SELECT " + EPOCH + " FROM {outbox} ORDER BY position LIMIT 1", row -> row.getString(1));
     }
 
     @Override

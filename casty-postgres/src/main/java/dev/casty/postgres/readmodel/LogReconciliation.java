@@ -98,7 +98,7 @@ public final class LogReconciliation {
     }
 
     private Optional<String> checkStates() throws SQLException {
-        var found = connection.query(READ, Checkpoints::read).getFirst();
+        var found = connection.queryOne(READ, Checkpoints::read);
         long shared = Math.max(0, found.ofStates());
         if (found.ofLog() > found.ofStates()) {
             if (found.end() > shared) {
@@ -132,7 +132,7 @@ public final class LogReconciliation {
     }
 
     private void suspend(Suspension reason, String names, Object... parameters) throws SQLException {
-        for (var each : connection.query(names, row -> row.getString(1), parameters)) {
+        for (var each : connection.queryStrings(names, parameters)) {
             new ProjectionRegistry(connection).suspend(each, reason);
             LOG.error("In {}, {}", connection.tables().describe(), reason.describe(each));
         }

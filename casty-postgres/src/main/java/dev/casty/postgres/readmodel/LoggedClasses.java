@@ -98,7 +98,7 @@ public final class LoggedClasses implements AutoCloseable {
                 .toArray(String[]::new);
         return candidates.length == 0 || connection.queryLong(COUNT_MISSING_PRIVILEGES, (Object) tables) > 0
                 ? Set.of()
-                : Set.copyOf(connection.query(FIND, row -> row.getString(1), (Object) candidates));
+                : Set.copyOf(connection.queryStrings(FIND, (Object) candidates));
     }
 
     /** Starts to follow the releases that join a cluster later. */

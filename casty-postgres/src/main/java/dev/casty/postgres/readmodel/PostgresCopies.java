@@ -42,18 +42,13 @@ record PostgresCopies(ConnectionPool pool, LogStore eventLog, LoggedClasses logg
     public List<String> outboxSignatures(String receiverName) {
         return pool.run(
                 "looking for an actor's rows in the outbox",
-                connection -> connection.query(
+                connection -> connection.queryStrings(
                         "SELECT DISTINCT signature FROM " + connection.tables().name("outbox") + " WHERE receiver = ?",
-                        row -> row.getString(1),
                         receiverName));
     }
 
     private boolean exists(String table) {
-        long tables = pool.run(
-                "looking for the " + table + " table",
-                connection -> connection.queryLong(
-                        "SELECT count(to_regclass(?))", connection.tables().name(table)));
-        return tables > 0;
+        return pool.run("looking for the " + table + " table", connection -> connection.hasTable(table));
     }
 
     @Override
@@ -66,7 +61,7 @@ record PostgresCopies(ConnectionPool pool, LogStore eventLog, LoggedClasses logg
                     .findAny()
                     .orElse("");
             var actors = connection.tables().name("actor");
-            for (var table : connection.query(VIEW_TABLES, row -> row.getString(1), actors, prefix + "rows_", own)) {
+            for (var table : connection.queryStrings(VIEW_TABLES, actors, prefix + "rows_", own)) {
                 connection.update("DELETE FROM " + table + " WHERE key = ?", storedPath);
             }
             return true;

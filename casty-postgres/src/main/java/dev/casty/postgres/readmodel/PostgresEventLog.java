@@ -106,9 +106,8 @@ record PostgresEventLog(
         return pool.run(
                 "purging the event log",
                 connection -> connection.inTransaction(() -> {
-                    long from = connection
-                            .query(LOCK_RETENTION, row -> row.getLong(3), (Object) new String[] {emitterType})
-                            .getFirst();
+                    long from = connection.queryOne(
+                            LOCK_RETENTION, row -> row.getLong(3), (Object) new String[] {emitterType});
                     long to = connection.queryLong(PURGEABLE, emitterType, Math.max(0, beforeMillis), from);
                     return to > from && connection.update(PURGE, from, to, emitterType, to, emitterType) > 0;
                 }));

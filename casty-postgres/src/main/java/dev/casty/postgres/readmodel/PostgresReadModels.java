@@ -10,16 +10,15 @@ import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
-import dev.casty.runtime.storage.readmodel.ViewStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The views and the event log of an open journal, which share a pool of connections. Thread-safe. */
-public final class PostgresReadModels implements ReadModels, AutoCloseable {
-    private final ConnectionPool pool;
-    private final PostgresViews views;
-    private final @Nullable LogStore log;
-    private final StoredCopies copies;
+public record PostgresReadModels(
+        ConnectionPool pool,
+        PostgresViews viewStore,
+        @Nullable LogStore logStore,
+        StoredCopies storedCopies) implements ReadModels, AutoCloseable {
 
     /**
      * Creates the stores, without connecting.
@@ -27,7 +26,7 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
      * @param connections opens a connection like those of the journal's readers
      * @param identity leads to the journal's database, for comparison with an application's connections
      */
-    public PostgresReadModels(
+    public static PostgresReadModels create(
             ReadModelTables tables,
             ViewRegistry registry,
             LoggedClasses loggedClasses,
@@ -36,38 +35,18 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
             Connector identity,
             int readers,
             Catalog catalog) {
-        pool = new ConnectionPool(connections, readers, database.timeout());
-        views = new PostgresViews(
-                tables.views(),
-                registry,
-                pool,
-                new ViewUpkeep(tables.views(), registry, connections, database.timeout(), catalog),
-                database.timeout());
+        var pool = new ConnectionPool(connections, readers, database.timeout());
+        var views = new PostgresViews(tables.views(), registry, pool, connections, database.timeout(), catalog);
         var eventLog = new PostgresEventLog(
                 tables.emitters(), pool, identity, new DatabaseCheck(identity), catalog.migrates());
-        log = tables.emitters().isEmpty() ? null : eventLog;
-        copies = new PostgresCopies(
+        var copies = new PostgresCopies(
                 pool, eventLog, loggedClasses, List.copyOf(tables.views().values()));
-    }
-
-    @Override
-    public ViewStore viewStore() {
-        return views;
-    }
-
-    @Override
-    public @Nullable LogStore logStore() {
-        return log;
-    }
-
-    @Override
-    public StoredCopies storedCopies() {
-        return copies;
+        return new PostgresReadModels(pool, views, tables.emitters().isEmpty() ? null : eventLog, copies);
     }
 
     @Override
     public void close() {
-        views.close();
+        viewStore.close();
         pool.close();
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.Health;
+import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
@@ -19,14 +20,19 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Queries the tables of the views. Each query reads in the same round trip whether the columns that it needs are complete. */
+/**
+ * Queries the tables of the views, and runs their {@link Upkeep}. Each query reads in the same round trip whether the
+ * columns that it needs are complete.
+ */
 final class PostgresViews implements ViewStore, AutoCloseable {
     private static final long WAIT_MILLIS = 20;
 
@@ -41,10 +47,12 @@ final class PostgresViews implements ViewStore, AutoCloseable {
             ", set_config('plan_cache_mode', 'force_custom_plan', true), set_config('enable_bitmapscan', 'on', true),"
                     + " set_config('enable_seqscan', 'on', true)";
 
-    private final Map<KeyType<?>, ViewTable> tables;
+    private final Map<KeyType<?>, TrackedView> views = new LinkedHashMap<>();
     private final String statusQuery;
     private final ConnectionPool pool;
-    private final ViewUpkeep upkeep;
+    private final ConnectionPool checks;
+    private final Upkeep upkeep;
+    private final Catalog catalog;
     private final Duration startupWait;
 
     /** The rows of a query, and the condition of the view just before it ran. */
@@ -54,22 +62,29 @@ final class PostgresViews implements ViewStore, AutoCloseable {
             Map<KeyType<?>, ViewTable> tables,
             ViewRegistry registry,
             ConnectionPool pool,
-            ViewUpkeep upkeep,
-            Duration timeout) {
-        this.tables = tables;
+            DatabaseConnection.Work<DatabaseConnection> connector,
+            Duration timeout,
+            Catalog catalog) {
         this.pool = pool;
-        this.upkeep = upkeep;
+        this.catalog = catalog;
         statusQuery = registry.statusQuery(PLANNING);
         startupWait = timeout;
+        // A check that had to wait behind queries would make the views stale.
+        checks = new ConnectionPool(connector, 1, timeout);
+        tables.forEach((key, table) -> views.put(key, new TrackedView(key, table, registry, catalog, checks)));
+        upkeep = new Upkeep("casty-postgres-views", List.copyOf(views.values()), connector, timeout);
+        if (!views.isEmpty()) {
+            upkeep.checkNow();
+        }
     }
 
     private TrackedView view(KeyType<?> key) {
-        var table = tables.get(key);
-        if (table == null) {
+        var view = views.get(key);
+        if (view == null) {
             throw new IllegalStateException(
                     "the view of " + key.type().name() + " was not on the class path when the journal was opened");
         }
-        return upkeep.view(table);
+        return view;
     }
 
     @Override
@@ -156,7 +171,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
             DatabaseConnection.RowMapper<T> mapper) {
         if (!view.isStarted()) {
             // Like an ask, a query doesn't wait until the application releases its background work.
-            upkeep.start(view, request.rows());
+            start(view, request.rows());
         }
         long begin = System.nanoTime();
         awaitColumns(view, request, begin);
@@ -260,16 +275,23 @@ final class PostgresViews implements ViewStore, AutoCloseable {
 
     @Override
     public void startBackfill(RowSource rows) {
-        upkeep.startBackfill(rows);
+        views.values().forEach(each -> start(each, rows));
+    }
+
+    private void start(TrackedView view, RowSource rows) {
+        view.start(rows);
+        upkeep.checkNow();
     }
 
     @Override
     public List<Health.Reason> health() {
-        return upkeep.health();
+        return Stream.concat(catalog.health().stream(), views.values().stream().flatMap(TrackedView::health))
+                .toList();
     }
 
     @Override
     public void close() {
         upkeep.close();
+        checks.close();
     }
 }

@@ -239,15 +239,14 @@ final class ProjectionCursor implements LogStore.Cursor {
     private boolean hasWork(int worker) {
         var scope = locks.parameters(worker);
         var found = pool.run(
-                        "polling the event log",
-                        connection -> connection.query(
-                                HAS_WORK,
-                                row -> List.of(row.getBoolean(1), row.getBoolean(2)),
-                                scope[0],
-                                scope[1],
-                                scope[2],
-                                projection.name()))
-                .getFirst();
+                "polling the event log",
+                connection -> connection.queryOne(
+                        HAS_WORK,
+                        row -> List.of(row.getBoolean(1), row.getBoolean(2)),
+                        scope[0],
+                        scope[1],
+                        scope[2],
+                        projection.name()));
         if (!found.getLast()) {
             throw new IllegalStateException("the projection " + projection.name()
                     + " has no position, because it was removed or an older database was restored. Rebuild it");

@@ -32,11 +32,9 @@ record ProjectionMarkers(DatabaseConnection connection) {
 
     /** A hash, because a projection's name may be too long for an identifier. */
     private String typeOf(String projection) throws SQLException {
-        return connection
-                .query(
-                        "SELECT left(encode(sha256(convert_to(?, 'UTF8')), 'hex'), 16)",
-                        row -> connection.tables().name("ran_" + row.getString(1)),
-                        projection)
-                .getFirst();
+        return connection.queryOne(
+                "SELECT left(encode(sha256(convert_to(?, 'UTF8')), 'hex'), 16)",
+                row -> connection.tables().name("ran_" + row.getString(1)),
+                projection);
     }
 }

@@ -127,7 +127,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
                 .filter(each -> hasClass(projection, each.getValue()))
                 .map(Map.Entry::getKey)
                 .toArray(String[]::new);
-        var lookalikes = connection.query(LOOKALIKES, row -> row.getString(1), inThisRelease, emitters);
+        var lookalikes = connection.queryStrings(LOOKALIKES, inThisRelease, emitters);
         connection.update(
                 ProjectionCursor.CREATE + " DO NOTHING",
                 projection.name(),
@@ -172,10 +172,8 @@ record ProjectionRegistry(DatabaseConnection connection) {
 
     /** Returns false if there is no such projection. Must run in a transaction. */
     boolean remove(String name) throws SQLException {
-        var emitters = connection.query(
-                "SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = ? AND position > 0",
-                row -> row.getString(1),
-                name);
+        var emitters = connection.queryStrings(
+                "SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = ? AND position > 0", name);
         boolean hadPosition = connection.update("DELETE FROM {projection} WHERE name = ?", name) > 0;
         if (hadPosition) {
             connection.update(HandledEvents.CLEAR, name);

@@ -2,11 +2,11 @@ package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.PlainJdbc;
 import dev.casty.postgres.database.Poolers;
 import dev.casty.postgres.database.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -166,8 +166,8 @@ final class ProjectionSession {
     }
 
     private void useCursor(String command) throws SQLException {
-        try {
-            execute(command);
+        try (var statement = connection.createStatement()) {
+            statement.execute(command);
         } catch (SQLException e) {
             if (NO_SUCH_CURSOR.equals(e.getSQLState())) {
                 throw new IllegalStateException(
@@ -183,28 +183,9 @@ final class ProjectionSession {
         }
     }
 
-    private void execute(String script) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute(script);
-        }
-    }
-
     /** Runs a statement, and returns its rows if it has any. */
     <T> List<T> query(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters) throws SQLException {
-        try (var statement = connection.prepareStatement(tables.expand(sql))) {
-            for (int at = 0; at < parameters.length; at++) {
-                statement.setObject(at + 1, parameters[at]);
-            }
-            var rows = new ArrayList<T>();
-            if (statement.execute()) {
-                try (var result = statement.getResultSet()) {
-                    while (result.next()) {
-                        rows.add(mapper.map(result));
-                    }
-                }
-            }
-            return rows;
-        }
+        return PlainJdbc.query(connection, tables.expand(sql), mapper, parameters);
     }
 
     void update(String sql, Object... parameters) throws SQLException {

@@ -132,7 +132,6 @@ final class SpotCheck {
     }
 
     Stream<Health.Reason> health() {
-        var found = finding;
-        return found == null ? Stream.empty() : Stream.of(found.warning());
+        return Stream.ofNullable(finding).map(Finding::warning);
     }
 }

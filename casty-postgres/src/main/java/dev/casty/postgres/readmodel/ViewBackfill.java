@@ -86,10 +86,8 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
 
     /** Returns the keys of up to 1,000 actors that were left out, and that still have no row. */
     static List<String> omitted(DatabaseConnection connection, ViewTable table) throws SQLException {
-        return connection.query(
-                OMITTED.formatted(table.placeholder()),
-                row -> row.getString(1),
-                table.view().name());
+        return connection.queryStrings(
+                OMITTED.formatted(table.placeholder()), table.view().name());
     }
 
     /**

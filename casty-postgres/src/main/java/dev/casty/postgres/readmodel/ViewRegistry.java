@@ -161,7 +161,7 @@ public final class ViewRegistry {
 
     /** Returns the names of the parts that any release has ever registered for a subject. */
     List<String> allParts(DatabaseConnection connection, Subject subject) throws SQLException {
-        return connection.query("SELECT part FROM {view} WHERE name = ?", row -> row.getString(1), subject.name());
+        return connection.queryStrings("SELECT part FROM {view} WHERE name = ?", subject.name());
     }
 
     static Part part(ResultSet row) throws SQLException {

@@ -60,12 +60,10 @@ public final class BatchWrite {
     }
 
     private Outcome write() throws SQLException {
-        return connection
-                .query(
-                        BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, sides),
-                        this::outcome,
-                        parameters())
-                .getFirst();
+        return connection.queryOne(
+                BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, sides),
+                this::outcome,
+                parameters());
     }
 
     private Object[] parameters() {

@@ -52,9 +52,8 @@ public final class RegisterWrite {
             clears[i] = runs.get(i).clears();
             snapshots[i] = runs.get(i).isSnapshot();
         }
-        return Set.copyOf(connection.query(
+        return Set.copyOf(connection.queryStrings(
                 statement,
-                row -> row.getString(1),
                 runs.stream().map(EntryRun::key).toArray(String[]::new),
                 runs.stream().mapToLong(EntryRun::sequence).toArray(),
                 clears,

@@ -2,10 +2,10 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Raises the fencing token of a range, and returns the greatest token that the range has had. */
 public final class FenceQuery extends Query<Long> {
@@ -48,14 +48,11 @@ public final class FenceQuery extends Query<Long> {
             throws SQLException {
         var tokens = new TreeMap<Integer, Long>();
         queries.forEach(each -> tokens.merge(each.range, each.token, Math::max));
-        var greatest = new HashMap<Integer, Long>();
-        connection
-                .query(
-                        FENCE,
-                        row -> Map.entry(row.getInt(1), row.getLong(2)),
-                        tokens.keySet().stream().mapToInt(each -> each).toArray(),
-                        tokens.values().stream().mapToLong(each -> each).toArray())
-                .forEach(each -> greatest.put(each.getKey(), each.getValue()));
-        return greatest;
+        var greatest = connection.query(
+                FENCE,
+                row -> Map.entry(row.getInt(1), row.getLong(2)),
+                tokens.keySet().stream().mapToInt(each -> each).toArray(),
+                tokens.values().stream().mapToLong(each -> each).toArray());
+        return greatest.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

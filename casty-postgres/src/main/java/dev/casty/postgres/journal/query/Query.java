@@ -2,14 +2,17 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.queue.QueuedTask;
+import dev.casty.postgres.journal.queue.TaskQueue;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * An idempotent database request, such as a read, that is retried until its deadline.
@@ -31,6 +34,16 @@ public abstract class Query<T> implements QueuedTask {
         generation = generations.current();
     }
 
+    /** Returns a query that doesn't depend on any run. */
+    public static <T> Query<T> of(Context context, ConnectionPool.Use<T> work) {
+        return new Query<>(context) {
+            @Override
+            public T execute(DatabaseConnection connection) throws SQLException {
+                return work.run(connection);
+            }
+        };
+    }
+
     public abstract T execute(DatabaseConnection connection) throws SQLException;
 
     /** Returns whether this query must wait while it is unknown if the run was committed. */
@@ -45,6 +58,22 @@ public abstract class Query<T> implements QueuedTask {
 
     public CompletableFuture<T> result() {
         return result;
+    }
+
+    /** Blocks until the query is complete, and returns its result or throws its failure. */
+    public T await() {
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof JournalException known ? known : e;
+        }
+    }
+
+    /** Adds this query to a queue, or fails it if the queue is closed. */
+    public void submitTo(TaskQueue<? super Query<?>> queue) {
+        if (!queue.submit(this)) {
+            fail(TaskQueue.closed());
+        }
     }
 
     /** Returns the deadline in {@link System#nanoTime}. */

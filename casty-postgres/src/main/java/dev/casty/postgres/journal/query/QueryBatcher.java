@@ -169,7 +169,7 @@ public final class QueryBatcher implements AutoCloseable {
                     "The keepalive query of the journal failed unexpectedly, so its connection is replaced."
                             + " Check the database if this repeats",
                     e);
-            connections.drop(new SQLException("unexpected failure: " + e, "08003", e));
+            connections.drop(SqlErrorKind.unexpected(e));
         }
         connections.connectInBackground();
     }

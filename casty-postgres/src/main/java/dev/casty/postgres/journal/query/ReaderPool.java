@@ -64,9 +64,7 @@ public final class ReaderPool implements AutoCloseable {
     }
 
     public void submit(Query<?> query) {
-        if (!queue.submit(query)) {
-            query.fail(TaskQueue.closed());
-        }
+        query.submitTo(queue);
     }
 
     /** Returns why the permanent reader can't read, if it can't. Extra readers are optional. */

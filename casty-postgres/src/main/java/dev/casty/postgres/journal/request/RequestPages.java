@@ -80,12 +80,10 @@ public final class RequestPages {
 
     /** Returns the first expiry time from a given one on. */
     public static NextExpiry nextExpiry(DatabaseConnection connection, long fromMillis) throws SQLException {
-        return connection
-                .query(
-                        NEXT_EXPIRY,
-                        row -> new NextExpiry(row.getLong(1), row.getLong(2)),
-                        RequestColumns.storable(fromMillis))
-                .getFirst();
+        return connection.queryOne(
+                NEXT_EXPIRY,
+                row -> new NextExpiry(row.getLong(1), row.getLong(2)),
+                RequestColumns.storable(fromMillis));
     }
 
     /**
@@ -105,16 +103,13 @@ public final class RequestPages {
     /** Erases an actor's rows in the first page of a range. Returns the rest, or nothing if the range was empty. */
     public static Optional<Range> erase(DatabaseConnection connection, String storedPath, Range range)
             throws SQLException {
-        return connection
-                .query(
-                        ERASE,
-                        row -> new Range(row.getObject(1, UUID.class), range.last()),
-                        range.after(),
-                        range.last(),
-                        lockName(connection),
-                        RequestKey.actorOf(storedPath))
-                .stream()
-                .findFirst();
+        return connection.queryFirst(
+                ERASE,
+                row -> new Range(row.getObject(1, UUID.class), range.last()),
+                range.after(),
+                range.last(),
+                lockName(connection),
+                RequestKey.actorOf(storedPath));
     }
 
     /** Deletes an actor's rows that expire after a given time, in one statement, and returns their number. */
@@ -131,8 +126,7 @@ public final class RequestPages {
 
     /** Returns the actor of any row, or nothing if the table is empty. */
     public static Optional<String> anyActor(DatabaseConnection connection) throws SQLException {
-        return connection.query("SELECT actor FROM {request} ORDER BY hash LIMIT 1", row -> row.getString(1)).stream()
-                .findFirst();
+        return connection.queryFirst("SELECT actor FROM {request} ORDER BY hash LIMIT 1", row -> row.getString(1));
     }
 
     /** Returns the first page of an actor's rows. */
