@@ -1,7 +1,9 @@
 package dev.casty.dashboard.repair;
 
+import static dev.casty.dashboard.web.Json.label;
 import static dev.casty.dashboard.web.Json.object;
 
+import dev.casty.dashboard.web.Json;
 import dev.casty.dashboard.web.Request;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectPage;
@@ -11,7 +13,6 @@ import dev.casty.inspect.EffectReport.Status;
 import dev.casty.inspect.RepairAction;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,16 +42,12 @@ final class EffectJson {
     }
 
     private static <E extends Enum<E>> E constant(String name, String text, E[] all) {
-        var labels = Stream.of(all).map(EffectJson::label).collect(Collectors.joining(", "));
+        var labels = Stream.of(all).map(Json::label).collect(Collectors.joining(", "));
         return Stream.of(all)
                 .filter(each -> label(each).equals(text))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(name + " must be one of " + labels + ", but was '" + text + "'"));
-    }
-
-    private static String label(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     static Object of(EffectPage page, Instant now) {
@@ -71,7 +68,7 @@ final class EffectJson {
     private static Object of(EffectReport effect, Instant now) {
         var actions = Stream.of(RepairAction.values())
                 .filter(each -> each.appliesTo(effect))
-                .map(EffectJson::label)
+                .map(Json::label)
                 .toList();
         return object(
                 "actor", effect.actor(),

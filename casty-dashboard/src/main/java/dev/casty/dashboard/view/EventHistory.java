@@ -5,16 +5,15 @@ import static dev.casty.dashboard.web.Json.object;
 import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
 import dev.casty.SystemEvent;
+import dev.casty.dashboard.web.Json;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +37,9 @@ final class EventHistory implements AutoCloseable {
 
     private static final Duration RECURRING_PERIOD = Duration.ofMinutes(10);
 
+    private static final Comparator<RecordedEvent> NEWEST_FIRST =
+            Comparator.comparingLong((RecordedEvent each) -> each.time).reversed();
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Kind, Deque<RecordedEvent>> recent = new EnumMap<>(Kind.class);
     /** Event counts per time slot, oldest first. */
@@ -60,60 +62,57 @@ final class EventHistory implements AutoCloseable {
                 default -> OTHER;
             };
         }
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
     }
+
+    private record Description(String what, String message, String details) {}
 
     /** An event, with the number of its occurrences and the times of the first and the latest. */
     private static final class RecordedEvent {
-        private final Kind kind;
-        private final String path;
-        private final String description;
-        private final String message;
-        private final String details;
-        private final long firstTime;
-        private long time;
-        private long count;
+        final Kind kind;
+        final String path;
+        final Description description;
+        final long firstTime;
+        long time;
+        long count = 1;
 
-        RecordedEvent(Kind kind, String path, String description, String message, String details, long time) {
-            this.kind = kind;
-            this.path = path;
-            this.description = description;
-            this.message = message;
-            this.details = details;
-            this.firstTime = time;
+        RecordedEvent(SystemEvent event, long time) {
+            kind = Kind.of(event);
+            path = event.path();
+            description = describe(event);
+            firstTime = time;
             this.time = time;
-            count = 1;
         }
 
         boolean isSameAs(RecordedEvent other) {
-            return path.equals(other.path) && description.equals(other.description) && message.equals(other.message);
+            return path.equals(other.path)
+                    && description.what.equals(other.description.what)
+                    && description.message.equals(other.description.message);
         }
 
         Map<String, @Nullable Object> toJson() {
             return object(
-                    "kind", kind.label(),
-                    "path", path,
-                    "what", description,
-                    "message", message,
-                    "details", details,
-                    "first", firstTime,
-                    "time", time,
-                    "count", count);
+                    "kind",
+                    Json.label(kind),
+                    "path",
+                    path,
+                    "what",
+                    description.what,
+                    "message",
+                    description.message,
+                    "details",
+                    description.details,
+                    "first",
+                    firstTime,
+                    "time",
+                    time,
+                    "count",
+                    count);
         }
     }
 
     record RecurringFailure(String path, String description, String message, long count, long lastMillis) {}
 
-    private static final class Slot {
-        private final long number;
-        private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
-
-        Slot(long number) {
-            this.number = number;
-        }
+    private record Slot(long number, Map<Kind, Long> counts) {
 
         long count(Kind kind) {
             return counts.getOrDefault(kind, 0L);
@@ -122,9 +121,6 @@ final class EventHistory implements AutoCloseable {
 
     /** Subscribes to the system's events until {@link #close} is called. */
     EventHistory(ActorSystem system) {
-        for (var kind : Kind.values()) {
-            recent.put(kind, new ArrayDeque<>());
-        }
         subscription = system.events().subscribe(SystemEvent.class, this::add);
     }
 
@@ -137,11 +133,8 @@ final class EventHistory implements AutoCloseable {
         lock.lock();
         try {
             count(kind, now);
-            var recorded = describe(kind, event, now);
-            var sameKind = recent.get(kind);
-            if (sameKind == null) {
-                return;
-            }
+            var recorded = new RecordedEvent(event, now);
+            var sameKind = recent.computeIfAbsent(kind, any -> new ArrayDeque<>());
             for (var each : sameKind) {
                 if (each.isSameAs(recorded)) {
                     each.count++;
@@ -161,7 +154,7 @@ final class EventHistory implements AutoCloseable {
     private void count(Kind kind, long now) {
         long number = now / SLOT.toMillis();
         if (slots.isEmpty() || slots.getLast().number != number) {
-            slots.addLast(new Slot(number));
+            slots.addLast(new Slot(number, new EnumMap<>(Kind.class)));
             if (slots.size() > SLOTS) {
                 slots.removeFirst();
             }
@@ -169,27 +162,22 @@ final class EventHistory implements AutoCloseable {
         slots.getLast().counts.merge(kind, 1L, Long::sum);
     }
 
-    private static RecordedEvent describe(Kind kind, SystemEvent event, long now) {
+    private static Description describe(SystemEvent event) {
         return switch (event) {
-            case SystemEvent.DeadLetter e ->
-                new RecordedEvent(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
+            case SystemEvent.DeadLetter e -> new Description(e.reason(), nameOf(e.message()), "");
             case SystemEvent.Unhandled e ->
-                new RecordedEvent(kind, e.path(), "no handler in its current behavior", nameOf(e.message()), "", now);
+                new Description("no handler in its current behavior", nameOf(e.message()), "");
             case SystemEvent.ActorFailed e ->
-                new RecordedEvent(kind, e.path(), textOf(e.cause()), nameOf(e.message()), traceOf(e.cause()), now);
-            case SystemEvent.ActorRestarted e ->
-                new RecordedEvent(kind, e.path(), "restarted after " + textOf(e.cause()), "", "", now);
+                new Description(textOf(e.cause()), nameOf(e.message()), traceOf(e.cause()));
+            case SystemEvent.ActorRestarted e -> new Description("restarted after " + textOf(e.cause()), "", "");
             case SystemEvent.ActorGaveUp e ->
-                new RecordedEvent(kind, e.path(), "stopped by supervision: " + e.reason(), "", traceOf(e.cause()), now);
+                new Description("stopped by supervision: " + e.reason(), "", traceOf(e.cause()));
             case SystemEvent.HookFailed e ->
-                new RecordedEvent(
-                        kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
+                new Description(e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()));
             case SystemEvent.MailboxHighWater e ->
-                new RecordedEvent(
-                        kind, e.path(), "its mailbox is growing faster than it handles messages", "", "", now);
+                new Description("its mailbox is growing faster than it handles messages", "", "");
             case SystemEvent.VersionOverwritten e ->
-                new RecordedEvent(
-                        kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
+                new Description("changes were lost: the other side of a partition wrote last", "", "");
         };
     }
 
@@ -231,9 +219,9 @@ final class EventHistory implements AutoCloseable {
         try {
             return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
                     .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
-                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
-                            .reversed())
-                    .map(each -> new RecurringFailure(each.path, each.description, each.message, each.count, each.time))
+                    .sorted(NEWEST_FIRST)
+                    .map(each -> new RecurringFailure(
+                            each.path, each.description.what, each.description.message, each.count, each.time))
                     .toList();
         } finally {
             lock.unlock();
@@ -242,14 +230,12 @@ final class EventHistory implements AutoCloseable {
 
     /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */
     List<Map<String, @Nullable Object>> recent(String path) {
-        var all = new ArrayList<RecordedEvent>();
         lock.lock();
         try {
-            recent.values().forEach(all::addAll);
-            return all.stream()
+            return recent.values().stream()
+                    .flatMap(Deque::stream)
                     .filter(each -> path.isEmpty() || each.path.equals(path))
-                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
-                            .reversed())
+                    .sorted(NEWEST_FIRST)
                     .map(RecordedEvent::toJson)
                     .toList();
         } finally {

@@ -42,26 +42,25 @@ final class Findings {
 
     Findings health(Health health) {
         for (var each : health.reasons()) {
-            var finding = finding(each.isWarning() ? WARNING : ERROR, each.text(), "health", "");
+            var finding = add(each.isWarning() ? WARNING : ERROR, each.text(), "health", "");
             finding.put("since", each.since());
-            (each.isWarning() ? warnings : errors).add(finding);
         }
         return this;
     }
 
     Findings handlers(List<RunningHandler> handlers) {
         Deadlocks.of(handlers)
-                .forEach(circle -> errors.add(finding(
+                .forEach(circle -> add(
                         ERROR,
                         "deadlock: these actors wait for each other: " + String.join(" → ", circle) + " → "
                                 + circle.getFirst(),
                         "circle",
-                        "")));
+                        ""));
         handlers.stream()
                 .filter(each -> each.time().compareTo(SLOW_HANDLER_THRESHOLD) >= 0)
                 .filter(each -> each.waitsFor() == null || !each.waitsFor().inCircle())
                 .limit(MAX_PER_KIND)
-                .forEach(each -> warnings.add(finding(
+                .forEach(each -> add(
                         WARNING,
                         each.path() + " has been busy with "
                                 + (each.message().isEmpty()
@@ -70,33 +69,32 @@ final class Findings {
                                 + " for "
                                 + each.time().toSeconds() + " s",
                         "actor",
-                        each.path())));
+                        each.path()));
         return this;
     }
 
     Findings journal(Optional<JournalSummary> journal) {
         journal.filter(each -> each.roomBytes() >= 0 && each.roomBytes() < LOW_DISK_BYTES)
-                .ifPresent(each -> warnings.add(finding(
+                .ifPresent(each -> add(
                         WARNING,
                         "the disk of the journal, " + each.place() + ", has "
                                 + (each.roomBytes() < MEGABYTE ? "no" : each.roomBytes() / MEGABYTE + " MiB of")
                                 + " free space",
                         "journal",
-                        "")));
+                        ""));
         return this;
     }
 
     void unreadableJournal(String reason) {
-        errors.add(finding(ERROR, "stored state can't be read: " + reason, "journal", ""));
+        add(ERROR, "stored state can't be read: " + reason, "journal", "");
     }
 
     Findings failures(List<EventHistory.RecurringFailure> failures) {
         failures.stream().limit(MAX_PER_KIND).forEach(each -> {
             var text = each.path() + " has failed " + number(each.count()) + " times"
                     + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.description();
-            var finding = finding(WARNING, text, "failure", each.path());
+            var finding = add(WARNING, text, "failure", each.path());
             finding.put("last", each.lastMillis());
-            warnings.add(finding);
         });
         return this;
     }
@@ -105,7 +103,7 @@ final class Findings {
         report.ifPresent(cluster -> {
             for (var each : cluster.missing()) {
                 // Each owner reports only its own actors. The page sums the counts of otherwise equal findings.
-                var finding = finding(
+                var finding = add(
                         WARNING,
                         "replicated actors are missing a replica"
                                 + (each.node().isEmpty()
@@ -114,15 +112,14 @@ final class Findings {
                         "cluster",
                         "");
                 finding.put("count", each.actors());
-                warnings.add(finding);
             }
             cluster.replicas().stream()
                     .filter(each -> each.behind() >= REPLICA_LAG_THRESHOLD)
-                    .forEach(each -> warnings.add(finding(
+                    .forEach(each -> add(
                             WARNING,
                             each.node() + " is " + number(each.behind()) + " changes of replicated actors behind",
                             "cluster",
-                            "")));
+                            ""));
         });
         return this;
     }
@@ -130,19 +127,19 @@ final class Findings {
     Findings classes(List<ClassReport> classes) {
         for (var each : classes) {
             if (each.troubled() > 0) {
-                errors.add(finding(
+                add(
                         ERROR,
                         number(each.troubled()) + " of " + number(each.actors()) + " " + each.name()
                                 + " have failed and are waiting to restart",
                         "troubled",
-                        each.name()));
+                        each.name());
             }
             if (each.waiting() >= MAILBOX_THRESHOLD) {
-                warnings.add(finding(
+                add(
                         WARNING,
                         number(each.waiting()) + " messages are waiting in the mailboxes of " + each.name(),
                         "waiting",
-                        each.name()));
+                        each.name());
             }
         }
         return this;
@@ -153,11 +150,13 @@ final class Findings {
     }
 
     /**
-     * Creates a finding.
+     * Adds a finding, and returns it so that the caller can put further fields into it.
      *
      * @param about the kind of target, which determines the view that the finding links to
      */
-    private static Map<String, @Nullable Object> finding(String severity, String text, String about, String target) {
-        return object("severity", severity, "text", text, "about", about, "target", target);
+    private Map<String, @Nullable Object> add(String severity, String text, String about, String target) {
+        var finding = object("severity", severity, "text", text, "about", about, "target", target);
+        (severity.equals(ERROR) ? errors : warnings).add(finding);
+        return finding;
     }
 }

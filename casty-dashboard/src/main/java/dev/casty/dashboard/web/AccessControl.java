@@ -9,14 +9,7 @@ import org.jspecify.annotations.Nullable;
  * an operator's. Otherwise the server listens only on a loopback address, and the {@code Host} header must be local
  * too, which prevents other sites from reading the dashboard through DNS rebinding.
  */
-final class AccessControl {
-    private final @Nullable Token token;
-    private final WriteAccess operators;
-
-    AccessControl(@Nullable Token token, WriteAccess operators) {
-        this.token = token;
-        this.operators = operators;
-    }
+record AccessControl(@Nullable Token token, WriteAccess operators) {
 
     /** Returns an error response if the request is not allowed. */
     Optional<Response> check(HttpCall call) {

@@ -9,17 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Forwards dashboard requests to other nodes over the cluster's connections, and serves their requests. */
-public final class NodeProxy {
+public record NodeProxy(OtherNodes others, String self) {
     private static final String NODE = "node";
     private static final int STATUS_DIGITS = 3;
-
-    private final OtherNodes others;
-    private final String self;
-
-    public NodeProxy(OtherNodes others, String self) {
-        this.others = others;
-        this.self = self;
-    }
 
     /** Starts answering the requests of other nodes. */
     public void serve(Function<Request, Response> handler) {
