@@ -57,8 +57,8 @@ final class ConfigurationCheck implements InitializingBean {
 
     private void checkPostgres() {
         boolean enabled = properties.postgres().enabled();
-        if (enabled && !isPresent("dev.casty.postgres.PostgresJournal")) {
-            throw missingModule(POSTGRES, "casty-postgres");
+        if (enabled) {
+            requireModule(POSTGRES, "casty-postgres", "dev.casty.postgres.PostgresJournal");
         }
         boolean isConfigured = context.containsBeanDefinition("castyJournalDataSource");
         if (enabled ? !isConfigured && !hasBean(Journal.class) : isConfigured) {
@@ -74,9 +74,7 @@ final class ConfigurationCheck implements InitializingBean {
             }
             return;
         }
-        if (!isPresent("dev.casty.dashboard.DashboardPages")) {
-            throw missingModule(DASHBOARD, "casty-dashboard");
-        }
+        requireModule(DASHBOARD, "casty-dashboard", "dev.casty.dashboard.DashboardPages");
         if (!isPresent("org.springframework.web.servlet.function.RouterFunction")
                 && !isPresent("org.springframework.web.reactive.function.server.RouterFunction")) {
             throw new InvalidConfigurationPropertyValueException(
@@ -101,9 +99,7 @@ final class ConfigurationCheck implements InitializingBean {
         if (!properties.repair().enabled()) {
             return;
         }
-        if (!isPresent("dev.casty.dashboard.DashboardPages")) {
-            throw missingModule(REPAIR, "casty-dashboard");
-        }
+        requireModule(REPAIR, "casty-dashboard", "dev.casty.dashboard.DashboardPages");
         RepairOperators.of(properties.repair());
         if (isWebApplication()
                 && Stream.of("castyDashboardPages", "castyRepairApi").noneMatch(context::containsBeanDefinition)) {
@@ -168,8 +164,10 @@ final class ConfigurationCheck implements InitializingBean {
         return ClassUtils.isPresent(className, context.getClassLoader());
     }
 
-    private static InvalidConfigurationPropertyValueException missingModule(String property, String module) {
-        return new InvalidConfigurationPropertyValueException(
-                property, true, module + " is not on the class path. Add the dependency dev.casty:" + module);
+    private void requireModule(String property, String module, String className) {
+        if (!isPresent(className)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    property, true, module + " is not on the class path. Add the dependency dev.casty:" + module);
+        }
     }
 }

@@ -115,10 +115,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * @throws AssertionError if the test throws. The message includes the seed, and the cause is the test's exception
      */
     public static void run(long seed, int size, Consumer<ClusterSimulation> test) {
-        simulate(seed, size, Kind.OWN_JOURNALS, simulation -> {
-            simulation.startAll(size);
-            test.accept(simulation);
-        });
+        simulateStarted(seed, size, Kind.OWN_JOURNALS, test);
     }
 
     /**
@@ -126,10 +123,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * and nodes can be {@linkplain #cutJournal disconnected} from it.
      */
     public static void runWithSharedJournal(long seed, int size, Consumer<ClusterSimulation> test) {
-        simulate(seed, size, Kind.SHARED_JOURNAL, simulation -> {
-            simulation.startAll(size);
-            test.accept(simulation);
-        });
+        simulateStarted(seed, size, Kind.SHARED_JOURNAL, test);
     }
 
     /**
@@ -137,10 +131,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * {@link #cutJournal}, {@link #stopJournal} and {@link #holdUpJournal} then apply to the authority.
      */
     public static void runWithAuthority(long seed, int size, Consumer<ClusterSimulation> test) {
-        simulate(seed, size, Kind.OWN_JOURNALS_AND_AUTHORITY, simulation -> {
-            simulation.startAll(size);
-            test.accept(simulation);
-        });
+        simulateStarted(seed, size, Kind.OWN_JOURNALS_AND_AUTHORITY, test);
     }
 
     /**
@@ -184,6 +175,13 @@ public final class ClusterSimulation implements AutoCloseable {
             left.replaceContents(contents);
         });
         return left;
+    }
+
+    private static void simulateStarted(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
+        simulate(seed, size, kind, simulation -> {
+            simulation.startAll(size);
+            test.accept(simulation);
+        });
     }
 
     private static void simulate(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {

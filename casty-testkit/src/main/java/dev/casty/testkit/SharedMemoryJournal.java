@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +253,7 @@ public final class SharedMemoryJournal implements SharedJournal {
 
         @Override
         public Set<String> keys() {
-            return SharedMemoryJournal.this.keys(any -> true).stream().collect(Collectors.toUnmodifiableSet());
+            return Set.copyOf(SharedMemoryJournal.this.keys(any -> true));
         }
 
         @Override

@@ -193,11 +193,7 @@ final class SimulatedDatabase {
                 }
                 var unused = result.whenComplete((value, failure) -> transmit(node, 0, () -> {
                     generation = answeredIn;
-                    if (failure == null) {
-                        response.complete(value);
-                    } else {
-                        response.completeExceptionally(failure);
-                    }
+                    forward(result, response);
                 }));
             });
             scheduler.scheduleCheck(

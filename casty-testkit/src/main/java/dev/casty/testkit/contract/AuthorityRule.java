@@ -1,8 +1,9 @@
 package dev.casty.testkit.contract;
 
+import static dev.casty.testkit.contract.JournalTester.bytes;
+
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -90,9 +91,5 @@ public enum AuthorityRule {
 
     private static Register change(Authority authority, long version, String value) {
         return Check.get(authority.change("a", version, bytes(value)));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

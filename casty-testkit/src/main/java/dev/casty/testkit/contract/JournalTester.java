@@ -33,8 +33,7 @@ record JournalTester(OpenJournal journal) {
         requireAcknowledged(key, sequence, append(key, sequence, Kind.CHANGE, WakeTime.put(wakeMillis, bytes("x"))));
     }
 
-    private static void requireAcknowledged(
-            String key, long sequence, CompletableFuture<Optional<JournalException>> result) {
+    static void requireAcknowledged(String key, long sequence, CompletableFuture<Optional<JournalException>> result) {
         Check.get(result).ifPresent(cause -> {
             throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
         });
@@ -62,7 +61,7 @@ record JournalTester(OpenJournal journal) {
         return receipt.result;
     }
 
-    private static byte[] bytes(String text) {
+    static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

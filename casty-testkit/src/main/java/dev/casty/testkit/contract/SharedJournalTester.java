@@ -1,5 +1,8 @@
 package dev.casty.testkit.contract;
 
+import static dev.casty.testkit.contract.JournalTester.bytes;
+import static dev.casty.testkit.contract.JournalTester.requireAcknowledged;
+
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
@@ -25,10 +28,7 @@ record SharedJournalTester(OpenSharedJournal journal) {
 
     /** Appends an entry and asserts that it is acknowledged. */
     void append(int range, long token, String key, long sequence, Kind kind, String text) {
-        var outcome = Check.get(appendAsync(new Claim(range, token), key, sequence, kind, text));
-        outcome.ifPresent(cause -> {
-            throw new AssertionError("entry " + sequence + " of " + key + " was rejected: " + cause, cause);
-        });
+        requireAcknowledged(key, sequence, appendAsync(new Claim(range, token), key, sequence, kind, text));
     }
 
     /** Appends an entry, and returns whether it was rejected because the range has another token. */
@@ -55,12 +55,6 @@ record SharedJournalTester(OpenSharedJournal journal) {
 
     /** Appends a snapshot without a claim. */
     CompletableFuture<Optional<JournalException>> appendAsync(String key, long sequence, String text) {
-        var outcome = new FutureReceipt();
-        journal.append(key, sequence, Kind.SNAPSHOT, bytes(text), outcome);
-        return outcome.result;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return new JournalTester(journal).appendAsync(key, sequence, Kind.SNAPSHOT, text);
     }
 }

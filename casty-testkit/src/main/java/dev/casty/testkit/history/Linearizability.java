@@ -2,8 +2,8 @@ package dev.casty.testkit.history;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Checks whether a history is linearizable (Herlihy and Wing, TOPLAS 1990): whether, for each key, some sequential
@@ -38,10 +38,8 @@ public final class Linearizability {
      * @return the result; call {@link Report#orThrow} to fail a test on a violation
      */
     public static <S, I, O> Report check(Collection<Operation<I, O>> operations, Model<S, I, O> model, long mostSteps) {
-        var byKey = new TreeMap<String, List<Operation<I, O>>>();
-        for (var each : operations) {
-            byKey.computeIfAbsent(each.key(), any -> new ArrayList<>()).add(each);
-        }
+        var byKey =
+                operations.stream().collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
         long steps = 0;
         var violations = new ArrayList<Report.Violation>();
         var undecided = new ArrayList<String>();

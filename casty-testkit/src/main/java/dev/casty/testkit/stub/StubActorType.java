@@ -1,7 +1,6 @@
 package dev.casty.testkit.stub;
 
 import dev.casty.ActorRef;
-import dev.casty.ReplyTo;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
@@ -25,7 +24,7 @@ final class StubActorType<R extends ActorRef> extends ActorType<StubActor<R>, R>
 
     StubActorType(ActorType<?, R> original) {
         this.original = original;
-        handlers = new StubHandlers<>(original);
+        handlers = new StubHandlers();
     }
 
     @Override
@@ -79,13 +78,7 @@ final class StubActorType<R extends ActorRef> extends ActorType<StubActor<R>, R>
         return original.context(cell);
     }
 
-    private static final class StubHandlers<R extends ActorRef> extends Handlers<StubActor<R>> {
-        private final ActorType<?, R> original;
-
-        StubHandlers(ActorType<?, R> original) {
-            this.original = original;
-        }
-
+    private final class StubHandlers extends Handlers<StubActor<R>> {
         @Override
         public String name() {
             return original.name();
@@ -105,17 +98,13 @@ final class StubActorType<R extends ActorRef> extends ActorType<StubActor<R>, R>
         public @Nullable Object handle(StubActor<R> receiver, int message, Object body, GeneratedContext<?> context) {
             boolean hasReply = original.messages().replyOf(message) != void.class;
             try {
-                var reply = receiver.handler().handle(body, () -> StubHandlers.<Object>asker(context));
+                var reply = receiver.handler().handle(body, () -> Handlers.<Object>replyTo(context));
                 return hasReply || reply == Outcome.LATER ? reply : Outcome.ACKNOWLEDGED;
             } catch (Throwable e) {
                 // Fails the ask as a throwing handler would, but without restarting the stub.
                 context.refuse(e);
                 return hasReply ? Outcome.SILENT : Outcome.ACKNOWLEDGED;
             }
-        }
-
-        private static <T> ReplyTo<T> asker(GeneratedContext<?> context) {
-            return replyTo(context);
         }
     }
 }

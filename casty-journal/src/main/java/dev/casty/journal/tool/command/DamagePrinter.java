@@ -10,18 +10,8 @@ import java.io.PrintStream;
 import java.util.List;
 
 /** Prints the explanation of a damaged segment for the {@code explain} command. */
-final class DamagePrinter {
+record DamagePrinter(SegmentReport segment, Damage damage, PrintStream out) {
     private static final int MAX_LISTED = 10;
-
-    private final SegmentReport segment;
-    private final Damage damage;
-    private final PrintStream out;
-
-    DamagePrinter(SegmentReport segment, Damage damage, PrintStream out) {
-        this.segment = segment;
-        this.damage = damage;
-        this.out = out;
-    }
 
     void print() {
         out.println(segment.file()

@@ -37,8 +37,11 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
                 explain(segment, out);
             }
             if (!isOfAnotherVersion(report)) {
-                explainActors(report, out);
-                explainRemedies(report, out);
+                var incomplete = report.keys().values().stream()
+                        .filter(each -> each.missing() > 0)
+                        .toList();
+                explainActors(report, incomplete, out);
+                explainRemedies(incomplete.size(), out);
             }
             return ExitStatus.DAMAGED;
         }
@@ -88,17 +91,14 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         }
     }
 
-    private static void explainActors(JournalReport report, PrintStream out) {
-        var incomplete = report.keys().values().stream()
-                .filter(each -> each.missing() > 0)
-                .toList();
+    private static void explainActors(JournalReport report, List<KeyReport> incomplete, PrintStream out) {
         out.println();
         out.println("actors");
         if (incomplete.isEmpty()) {
             out.println("  the readable entries have no gaps, so any lost entries are either an actor's latest ones"
                     + " or were superseded by a snapshot");
         }
-        for (var each : first(incomplete)) {
+        for (var each : incomplete.subList(0, Math.min(incomplete.size(), MAX_LISTED))) {
             out.println("  " + Text.printable(each.key()) + " lacks entry " + Text.number(each.missing()) + " of "
                     + Text.number(each.sequence()));
         }
@@ -112,14 +112,7 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         }
     }
 
-    private static List<KeyReport> first(List<KeyReport> all) {
-        return all.subList(0, Math.min(all.size(), MAX_LISTED));
-    }
-
-    private void explainRemedies(JournalReport report, PrintStream out) {
-        var incomplete = report.keys().values().stream()
-                .filter(each -> each.missing() > 0)
-                .count();
+    private void explainRemedies(int incomplete, PrintStream out) {
         out.println();
         out.println("what can be done");
         out.println("  1. Copy " + directory + " as it is, before anything else. Casty has changed nothing in it.");

@@ -1,7 +1,6 @@
 package dev.casty.journal.tool.command;
 
 import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.TextTable;
@@ -14,7 +13,6 @@ import dev.casty.runtime.durable.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
-import java.util.List;
 
 /** Lists the actors that have a state, and those whose state was deleted. */
 public record ListCommand(JournalLocation location) implements Command {
@@ -83,21 +81,15 @@ public record ListCommand(JournalLocation location) implements Command {
             return actor.key().isDeleted() ? DELETED : UNKNOWN;
         }
         try {
-            var type = type(actor.entries(view, entries.getFirst()));
+            var type = ActorState.of(actor.entries(view, entries.getFirst())).type();
             if (!type.isEmpty()) {
                 return type;
             }
             var all = actor.entries(view);
-            return all.isEmpty() ? DELETED : orUnknown(type(all));
+            return all.isEmpty() ? DELETED : orUnknown(ActorState.of(all).type());
         } catch (CodecException e) {
             return UNKNOWN;
         }
-    }
-
-    private static String type(List<Entry> entries) {
-        var state = new ActorState();
-        entries.forEach(each -> state.add(each.payload()));
-        return state.type();
     }
 
     private static String orUnknown(String type) {

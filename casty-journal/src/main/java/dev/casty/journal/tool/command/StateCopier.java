@@ -75,10 +75,8 @@ final class StateCopier {
                 .sum();
         // Only an actor with a wake time has pending work, so the others need not be parsed.
         if (WakeTime.isIn(converted.entries().getLast().payload())) {
-            var state = new ActorState();
-            location.formOf(converted.key())
-                    .read(converted.key(), converted.entries())
-                    .forEach(each -> state.add(each.payload()));
+            var form = location.formOf(converted.key());
+            var state = ActorState.of(form.read(converted.key(), converted.entries()));
             reminders += state.reminderCount();
             deliveries += state.parts().deliveries().size();
         }

@@ -32,9 +32,9 @@ final class LiveSyntax {
         confirmed(filtered(add(live, "drop", "Drops messages permanently. Requires --status or --id.")));
         confirmed(filtered(add(live, "fire", "Fires reminders now.")));
         confirmed(filtered(add(live, "cancel", "Cancels reminders.")));
-        confirmed(operand(add(live, "restart", "Restarts an actor."), "ACTOR", PATH));
-        confirmed(operand(add(live, "passivate", "Removes an actor from memory."), "ACTOR", PATH));
-        confirmed(operand(add(live, "erase", "Rewrites an actor's storage to its current fields."), "ACTOR", PATH));
+        onActor(add(live, "restart", "Restarts an actor."));
+        onActor(add(live, "passivate", "Removes an actor from memory."));
+        onActor(add(live, "erase", "Rewrites an actor's storage to its current fields."));
         confirmed(add(live, "scrub", "Removes superseded entries from all file journals."));
         operand(
                 add(live, "check-migration", "Counts a class's states by version, and tries their migration."),
@@ -44,16 +44,12 @@ final class LiveSyntax {
         add(live, "projections", "Shows the progress of each projection.");
         confirmed(operand(add(live, "rebuild", "Rebuilds a projection from the log."), "PROJECTION", "Its name."));
         add(live, "sagas", "Counts the sagas at each step, and lists those that wait for an operator.");
-        confirmed(operand(add(live, "resume-saga", "Retries a saga's current step."), "ACTOR", PATH));
-        confirmed(operand(add(live, "cancel-saga", "Undoes a saga when its current step has ended."), "ACTOR", PATH));
-        confirmed(operand(
-                add(
-                        live,
-                        "abort-saga",
-                        "Gives up a saga's current step and undoes the saga, unless it is past its point of no"
-                                + " return."),
-                "ACTOR",
-                PATH));
+        onActor(add(live, "resume-saga", "Retries a saga's current step."));
+        onActor(add(live, "cancel-saga", "Undoes a saga when its current step has ended."));
+        onActor(add(
+                live,
+                "abort-saga",
+                "Gives up a saga's current step and undoes the saga, unless it is past its point of no" + " return."));
         decision(add(live, "retry-step", "Runs a saga's step or undo method again."));
         decision(add(live, "skip-step", "Continues a stuck saga. You complete its step or undo method by hand."));
         decision(add(live, "undo-saga", "Undoes a stuck saga. You reverse the steps without an undo method by hand."));
@@ -111,6 +107,10 @@ final class LiveSyntax {
                 .paramLabel("N")
                 .description("The maximum number of results; " + DEFAULT_LIMIT + " by default.")
                 .build());
+    }
+
+    private static void onActor(CommandSpec spec) {
+        confirmed(operand(spec, "ACTOR", PATH));
     }
 
     private static void decision(CommandSpec spec) {

@@ -3,6 +3,7 @@ package dev.casty.journal.tool.state;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
+import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.NewestRequests;
@@ -36,6 +37,13 @@ public final class ActorState {
     private static final String SAVED_STATE = "@state";
 
     private final StoredState state = new StoredState();
+
+    /** Returns the state that results from the entries. */
+    public static ActorState of(List<Entry> entries) {
+        var state = new ActorState();
+        entries.forEach(each -> state.add(each.payload()));
+        return state;
+    }
 
     /** Applies the next entry; see {@link StoredState#add}. */
     public void add(byte[] entry) {

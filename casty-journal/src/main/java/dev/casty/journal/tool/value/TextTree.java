@@ -104,8 +104,6 @@ public sealed interface TextTree {
     }
 
     private static String more(Group group) {
-        return group.items().isEmpty()
-                ? "... " + Text.number(group.omitted())
-                : "... " + Text.number(group.omitted()) + " more";
+        return "... " + Text.number(group.omitted()) + (group.items().isEmpty() ? "" : " more");
     }
 }
