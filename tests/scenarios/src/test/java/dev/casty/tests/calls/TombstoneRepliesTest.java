@@ -1,10 +1,8 @@
 package dev.casty.tests.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
-import dev.casty.NoReplyException;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
@@ -79,12 +77,11 @@ class TombstoneRepliesTest {
     }
 
     @Test
-    void replicasKeepTheNewestReplies() {
+    void replicasKeepAllReplies() {
         ClusterSimulation.run(1, 3, sim -> {
             usedPrinter(sim.node(0)).ask(new Printer.Close());
 
-            assertThat(print(sim.node(0), LABELS)).isEqualTo(LABELS);
-            assertThatThrownBy(() -> print(sim.node(0), 1)).isInstanceOf(NoReplyException.class);
+            assertThat(IntStream.rangeClosed(1, LABELS)).allMatch(each -> print(sim.node(0), each) == each);
         });
     }
 
