@@ -154,12 +154,11 @@ class SagaContractTest {
     }
 
     @Test
-    void aChangedBodyOfASharedConditionIsOnlyAWarning() {
+    void aChangedBodyOfASharedConditionStaysAnError() {
         var module = new SchemaModule(temp);
         var source = saga("a:undo:when=isHuge go b:when=isHuge");
         assertThat(module.check(source, V3, UPDATE)).isEmpty();
 
-        assertThat(module.remarks(source.replace("5000", "6000"), V3))
-                .anyMatch(each -> each.contains("WARNING: [CASTY-0776]"));
+        assertThat(module.check(source.replace("5000", "6000"), V3, UPDATE)).isNotEmpty();
     }
 }

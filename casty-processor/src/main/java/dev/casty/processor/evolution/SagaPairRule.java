@@ -13,10 +13,8 @@ import java.util.stream.Stream;
 /**
  * Finds two steps that change together, such as a debit and its credit, of which a saga between them would run only one.
  * The processor can't know whether they belong together, so an edit of the schema file accepts the change.
- *
- * @param readsBodies whether the code of {@code when} methods counts even for a step with a contract
  */
-record SagaPairRule(SagaHistory history, boolean readsBodies) {
+record SagaPairRule(SagaHistory history) {
     private static final String HALF = "a saga between the two could run one without the other";
 
     Stream<Violation> check() {
@@ -33,7 +31,7 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
     }
 
     private Optional<Violation> added(Step step) {
-        if (!isNewWork(step) || readsProgress(step)) {
+        if (!isNewWork(step) || step.conditionCode().readsProgress()) {
             return Optional.empty();
         }
         return earlier(step)
@@ -43,11 +41,6 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
                         .help(
                                 "if it depends on " + first.name() + ", " + following(first) + ";",
                                 "otherwise " + adding(step, StepFacts.condition(history.steps(), step))));
-    }
-
-    private boolean readsProgress(Step step) {
-        var contract = step.contract();
-        return readsBodies || contract == null ? step.conditionCode().readsProgress() : contract.mayReadProgress();
     }
 
     private boolean isNewWork(Step step) {
@@ -67,7 +60,8 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
         }
         return earlier(step)
                 .filter(each -> each.isRetired() && each.replacement().isEmpty())
-                .filter(each -> history.isNewlyRetired(each) || readsProgress(step))
+                .filter(each ->
+                        history.isNewlyRetired(each) || step.conditionCode().readsProgress())
                 .findFirst()
                 .map(first -> violation(step, "is retired as well as " + first.name(), List.of())
                         .help(
@@ -92,7 +86,7 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
                         .help(
                                 "if it depends on " + first.name() + ", retire only " + first.name()
                                         + ": remove @Retired from " + step.name()
-                                        + (readsProgress(step) ? "" : ", " + following(first)) + ";",
+                                        + (step.conditionCode().readsProgress() ? "" : ", " + following(first)) + ";",
                                 "otherwise " + adding(step, StepFacts.RETIRED)));
     }
 
@@ -100,8 +94,8 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
         var lines = history.recorded(step).conditions();
         var now = StepFacts.condition(history.steps(), step);
         if (lines.isEmpty()
-                || readsProgress(step)
-                || lines.stream().anyMatch(each -> isSame(step, StepFacts.trait(each), now))) {
+                || step.conditionCode().readsProgress()
+                || lines.stream().anyMatch(each -> isSame(StepFacts.trait(each), now))) {
             return Optional.empty();
         }
         return earlier(step)
@@ -116,14 +110,12 @@ record SagaPairRule(SagaHistory history, boolean readsBodies) {
 
     private boolean hasShared(Step step, List<Fact> lines) {
         return history.recorded(step).having(StepFacts.WHEN).stream()
-                .anyMatch(own ->
-                        lines.stream().anyMatch(each -> isSame(step, StepFacts.trait(own), StepFacts.trait(each))));
+                .anyMatch(own -> lines.stream().anyMatch(each -> isSame(StepFacts.trait(own), StepFacts.trait(each))));
     }
 
     /** Compares the checksums if both conditions have one, so that a method can be renamed, and otherwise the names. */
-    private boolean isSame(Step step, String before, String now) {
-        boolean comparesCode = readsBodies || step.contract() == null;
-        var part = comparesCode && before.contains("#") && now.contains("#") ? ".*#" : "#.*";
+    private static boolean isSame(String before, String now) {
+        var part = before.contains("#") && now.contains("#") ? ".*#" : "#.*";
         return before.replaceFirst(part, "").equals(now.replaceFirst(part, ""));
     }
 

@@ -36,17 +36,11 @@ final class SagaRule {
                         rule::checkPositions,
                         rule::checkObligations,
                         new SagaReplacementRule(history)::check,
-                        new SagaPairRule(history, false)::check)
+                        new SagaPairRule(history)::check)
                 .map(each -> each.get().toList())
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElse(List.of());
-    }
-
-    /** Returns the problems that only the bodies of {@code when} methods show, for a saga that has passed {@link #check}. */
-    static Stream<Violation> warnings(Evolution evolution) {
-        var history = new SagaHistory(evolution);
-        return history.lines().isEmpty() ? Stream.empty() : new SagaPairRule(history, true).check();
     }
 
     private Stream<Violation> checkPositions() {

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  */
 public record UnnoticedChangeRule(Evolution evolution, int defaults) {
     public List<Violation> warnings() {
-        return Stream.concat(changedView().stream(), SagaRule.warnings(evolution))
-                .toList();
+        return changedView().stream().toList();
     }
 
     /** Returns the lines that an update adds. */

@@ -109,9 +109,8 @@ public record SagaModel(
      * The properties of a step that follow from declarations alone.
      *
      * @param requests whether its external work outlasts the refusal of its calls
-     * @param mayReadProgress whether it has a {@code when} method, and the saga has a method that returns its status
      */
-    public record Contract(Reach reach, boolean requests, boolean mayReadProgress) {}
+    public record Contract(Reach reach, boolean requests) {}
 
     /**
      * A step with its stable name.

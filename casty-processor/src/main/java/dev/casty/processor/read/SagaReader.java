@@ -227,10 +227,7 @@ public final class SagaReader {
         var declarations = new DeclaredEffectsReader(compilation, saga);
         boolean requests =
                 effects.takesId(step) || isSet(annotation, "pointOfNoReturn") && declarations.takesService(step);
-        return new SagaModel.Contract(
-                declarations.reach(step),
-                requests && !isSet(annotation, "trustRefusal"),
-                text(annotation, "when").isPresent() && !statusMethods().isEmpty());
+        return new SagaModel.Contract(declarations.reach(step), requests && !isSet(annotation, "trustRefusal"));
     }
 
     private StepEffects effects(ExecutableElement method, String undo) {
