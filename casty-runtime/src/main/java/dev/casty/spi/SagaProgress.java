@@ -3,6 +3,7 @@ package dev.casty.spi;
 import dev.casty.annotation.Sensitive;
 import dev.casty.saga.SagaStatus;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,6 +54,6 @@ public record SagaProgress(SagaStatus status, @Nullable Calls calls, Map<String,
     public SagaProgress withEarly(String step, @Nullable Early message) {
         var next = new TreeMap<>(early);
         next.compute(step, (any, previous) -> message);
-        return new SagaProgress(status, calls, next, origin);
+        return new SagaProgress(status, calls, new LinkedHashMap<>(next), origin);
     }
 }

@@ -390,7 +390,7 @@ public final class Turn {
         boolean hasReturned = ending instanceof Ending.Returned;
         var failure = input.way().isRetried() ? awaitReads(hasReturned) : hasReturned ? rejectedChange() : null;
         if (input.way().isRetried() && policy() == Policy.V3 && OnceAsks.areStored(persistence, input)) {
-            onceAsks().attemptEnded(hasReturned && failure == null);
+            onceAsks().attemptEnded(hasReturned && failure == null && !(ending instanceof Ending.Stashed));
         }
         return failure == null ? ending : new Ending.Failed(failure);
     }

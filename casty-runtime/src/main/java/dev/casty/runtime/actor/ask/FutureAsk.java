@@ -4,6 +4,7 @@ import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Dispatcher;
@@ -189,7 +190,8 @@ public sealed class FutureAsk extends TimedAsk implements BooleanSupplier, Runna
         completeFuture(null, false);
     }
 
-    private void runOnExecutor(Runnable completion) {
+    private void runOnExecutor(Runnable task) {
+        Runnable completion = OriginMark.isInUse() ? () -> OriginMark.runCallbacks(origin(), task) : task;
         try {
             system().callbacks().execute(completion);
         } catch (RejectedExecutionException closed) {

@@ -19,7 +19,7 @@ abstract class TimedAsk extends Ask implements Expiring {
         this.system = system;
     }
 
-    final AskEnvironment system() {
+    public AskEnvironment system() {
         return system;
     }
 

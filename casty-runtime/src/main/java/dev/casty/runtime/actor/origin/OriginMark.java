@@ -22,6 +22,8 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
     /** An actor that keeps sending messages to itself must not carry a mark forever. */
     private static final int MAX_HOPS = 16;
 
+    private static final ThreadLocal<@Nullable OriginMark> OF_CALLBACK = new ThreadLocal<>();
+
     /** Saves other programs a lookup for each send. A thread that has a mark has also seen this write. */
     private static boolean isInUse;
 
@@ -35,6 +37,21 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
 
     public static boolean isInUse() {
         return isInUse;
+    }
+
+    /** Runs the callbacks of an ask's future, whose messages get the mark of that ask. */
+    public static void runCallbacks(@Nullable OriginMark mark, Runnable callbacks) {
+        var outer = OF_CALLBACK.get();
+        OF_CALLBACK.set(mark);
+        try {
+            callbacks.run();
+        } finally {
+            OF_CALLBACK.set(outer);
+        }
+    }
+
+    public static @Nullable OriginMark ofCallback() {
+        return isInUse ? OF_CALLBACK.get() : null;
     }
 
     public boolean isEnforced() {

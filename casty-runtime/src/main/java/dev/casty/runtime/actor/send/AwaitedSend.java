@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.send;
 
 import dev.casty.AskException;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.AskEnvironment;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.event.EventBus;
@@ -13,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A read-only send to a durable actor. It travels as an ask, so that its turn doesn't commit and then lose a rejected change. */
 final class AwaitedSend extends Ask {
-    private final SenderSystem system;
+    private final AskEnvironment system;
 
     private final long deadline;
 
-    AwaitedSend(Object content, ActorEndpoint receiver, SenderSystem system, OriginMark mark) {
+    AwaitedSend(Object content, ActorEndpoint receiver, AskEnvironment system, OriginMark mark) {
         super(content, receiver);
         this.system = system;
 

@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.send;
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.AskEnvironment;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
@@ -45,10 +46,10 @@ public final class ReadOnlyRule {
         return new RepeatableTurn(actor.actorType().actorClass().getName(), message, actor.path());
     }
 
-    /** Returns the element to send in place of a message, or of an ask that doesn't block. */
-    static Object beforeSend(ActorEndpoint receiver, Object element) {
+    /** Returns the element to send in place of a message, or of an ask that blocks no actor. */
+    static Object beforeSend(AskEnvironment system, ActorEndpoint receiver, Object element) {
         if (!OriginMark.isInUse() || !(Runner.currentTask() instanceof SendingActor sender)) {
-            return element;
+            return passOn(system, OriginMark.ofCallback(), receiver, element);
         }
         // The sends of a non-durable actor leave at once, and it has no commit that could wait for them.
         boolean leavesEarly = !sender.isHolding() && Policy.isStrict(sender.actorType());
@@ -87,38 +88,39 @@ public final class ReadOnlyRule {
     }
 
     private static Object mark(SendingActor sender, ActorEndpoint receiver, Object element, boolean isAwaited) {
-        var origin = isExempt(element) ? null : originOf(sender, isAwaited);
-        var mark = origin == null ? null : origin.passedTo(receiver.path());
-        var system = sender.environment();
+        if (!sender.input().way().isRetried()) {
+            return passOn(sender.environment(), sender.receivedMark(), receiver, element);
+        }
+        if (receiver instanceof RetryingRequest request) {
+            sender.beforeRequest(request, (Ask) element);
+        }
+        var turn = Objects.requireNonNullElseGet(sender.repeatableTurn(), () -> attemptOf(sender));
+        var origin = new OriginMark(turn, isAwaited && Policy.isStrict(sender.actorType()), 0);
+        return passOn(sender.environment(), origin, receiver, element);
+    }
+
+    /** The mark of a {@code once} request stays with its caller, and only concerns the callbacks of its future. */
+    private static Object passOn(
+            AskEnvironment system, @Nullable OriginMark origin, ActorEndpoint receiver, Object element) {
+        var mark = origin == null || isExempt(element) ? null : origin.passedTo(receiver.path());
         if (mark == null) {
             return element;
-        } else if (!(element instanceof Ask ask)) {
-            return mark.isEnforced() && receiver.isDurable()
-                    ? new AwaitedSend(element, receiver, system, mark)
-                    : ObservedMessage.marked(element, receiver, mark, system.clock());
-        } else if (!(receiver instanceof RetryingRequest request)) {
+        } else if (element instanceof Ask ask) {
+            if (receiver instanceof RetryingRequest && mark.hops() > 1) {
+                reportRelayedRequest(system, mark);
+            }
             ask.mark(mark, system.clock());
-
-        } else if (sender.input().way().isRetried()) {
-            sender.beforeRequest(request, ask);
-        } else {
-            reportRelayedRequest(sender, mark);
+            return ask;
         }
-        return element;
+        return mark.isEnforced() && receiver.isDurable()
+                ? new AwaitedSend(element, receiver, system, mark)
+                : ObservedMessage.marked(element, receiver, mark, system.clock());
     }
 
     /** A saga stores the callers that wait for its result, but they only read. */
     private static boolean isExempt(Object element) {
         var message = element instanceof Envelope envelope ? envelope.message() : element;
         return message instanceof RuntimeRequest || message instanceof GetResult;
-    }
-
-    private static @Nullable OriginMark originOf(SendingActor sender, boolean isAwaited) {
-        if (!sender.input().way().isRetried()) {
-            return sender.receivedMark();
-        }
-        var turn = Objects.requireNonNullElseGet(sender.repeatableTurn(), () -> attemptOf(sender));
-        return new OriginMark(turn, isAwaited && Policy.isStrict(sender.actorType()), 0);
     }
 
     /** Fails a handler before it goes on to its external work. Without turns, each ask stands for itself. */
@@ -179,7 +181,7 @@ public final class ReadOnlyRule {
     public static void beforeTransactionCommits(boolean hasId) {
         if (Runner.currentTask() instanceof SendingActor actor && restrictionOf(actor) instanceof OriginMark mark) {
             if (hasId) {
-                reportRelayedRequest(actor, mark);
+                reportRelayedRequest(actor.environment(), mark);
             } else if (changed(actor, mark, "actors in a transaction of " + actor.path())
                     instanceof AskException rejection) {
                 throw new IllegalStateException("the transaction was aborted, because " + rejection.getMessage());
@@ -189,16 +191,15 @@ public final class ReadOnlyRule {
 
     // ---- where the rule can't be enforced
 
-    /** Reports a request with an id that the repeatable turn can't store, because another actor makes it. */
-    private static void reportRelayedRequest(SendingActor sender, OriginMark mark) {
+    /** Reports a request with an id that the repeatable turn can't store, because its handler doesn't make it. */
+    private static void reportRelayedRequest(AskEnvironment system, OriginMark mark) {
         if (mark.isStrict()) {
-            sender.environment()
-                    .eventBus()
+            system.eventBus()
                     .hazards()
                     .report(
                             mark.turn().actorClass(),
                             RELAYED_REQUEST,
-                            () -> sender.path() + " makes a once request for " + mark.turn()
+                            () -> "another actor or a callback makes a once request for " + mark.turn()
                                     + ", which can neither look it up nor keep a late retry from repeating it");
         }
     }

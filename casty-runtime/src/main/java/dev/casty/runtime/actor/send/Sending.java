@@ -26,7 +26,7 @@ public final class Sending {
     /** Sends a message. If the sender is a durable actor, the message is held back until its changes are committed. */
     public static void tell(SenderSystem system, ActorEndpoint asked, Object message) {
         TransactionBlock.checkSend(asked, message);
-        send(asked, observe(system, asked, message));
+        send(system, asked, observe(system, asked, message));
     }
 
     /** Reports a send to the listeners. Returns the element to enqueue: the message itself if it is not observed. */
@@ -50,8 +50,8 @@ public final class Sending {
         return observed;
     }
 
-    private static void send(ActorEndpoint asked, Object unmarked) {
-        var element = ReadOnlyRule.beforeSend(asked, unmarked);
+    private static void send(SenderSystem system, ActorEndpoint asked, Object unmarked) {
+        var element = ReadOnlyRule.beforeSend(system, asked, unmarked);
         var holder = EffectHolder.current();
         if (holder == null) {
             asked.deliver(element);
@@ -100,7 +100,7 @@ public final class Sending {
         if (Runner.currentTask() instanceof ReceivingCell asker) {
             return asker.awaitReply(ask, asked);
         }
-        asked.deliver(ask);
+        asked.deliver(ReadOnlyRule.beforeSend(ask.system(), asked, ask));
         return ask.await();
     }
 
@@ -117,7 +117,7 @@ public final class Sending {
         var ask = FutureAsk.of(observed == null ? message : observed, asked, system);
         ask.timeOutAfter(limit, system.scheduler());
         try {
-            send(asked, ask);
+            send(system, asked, ask);
         } catch (AskException refused) {
             ask.fail(() -> refused);
         }

@@ -23,6 +23,7 @@ class RepeatableTurnTest {
         ASK,
         CAUGHT_ASK,
         JOINED_ASK,
+        CHAINED_ASK,
         SEND_BEFORE_READ,
         SEND_BEFORE_OTHER_READ,
         REMINDER,
@@ -43,6 +44,11 @@ class RepeatableTurnTest {
                 ada.send(new Change(100));
                 AccountRef.of(ctx, how == Careless.SEND_BEFORE_READ ? "ada" : "bob")
                         .ask(new GetBalance());
+            }
+            case CHAINED_ASK -> {
+                var unused = ada.askAsync(new GetBalance()).thenCompose(balance -> ada.askAsync(new Change(100)));
+                ada.ask(new GetBalance());
+                throw new IllegalStateException("fails later");
             }
             case REMINDER -> ada.ask(new Account.Promise(100));
             case DELETION -> ada.ask(new Account.Close());
