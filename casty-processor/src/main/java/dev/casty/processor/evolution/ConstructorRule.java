@@ -15,15 +15,7 @@ import java.util.stream.Stream;
  * create each other's actors, and a journal stores the arguments of an actor that has a reminder. Arguments are matched
  * by parameter name, and an {@code Optional} may be missing.
  */
-final class ConstructorRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-
-    ConstructorRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-    }
-
+record ConstructorRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
         var known = constructors(evolution.recorded().parts(evolution.subject(), Verb.NEEDS));
         var now = constructors(evolution.current().parts(evolution.subject(), Verb.NEEDS));

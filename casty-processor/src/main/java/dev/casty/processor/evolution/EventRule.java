@@ -9,15 +9,7 @@ import dev.casty.processor.schema.Verb;
 import java.util.stream.Stream;
 
 /** Checks that the events that journals keep for readers can still be read. */
-final class EventRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-
-    EventRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-    }
-
+record EventRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
         return evolution.recorded().parts(evolution.subject(), Verb.EMITS).stream()
                 .flatMap(this::check);

@@ -11,15 +11,7 @@ import java.util.stream.Stream;
  * Checks that an actor keeps the {@code @OnResult} methods of the calls that its stored states may contain, and that
  * their messages and replies stay readable, unless the receiver's own check covers those.
  */
-final class ResultHandlerRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-
-    ResultHandlerRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-    }
-
+record ResultHandlerRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
         return evolution.recorded().parts(evolution.subject(), Verb.CALLS).stream()
                 .flatMap(this::check);

@@ -17,13 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Checks that each event still reaches the same instance of each follower, and that the followers exist. */
-final class RouteRule {
-    private final Evolution evolution;
-
-    RouteRule(Evolution evolution) {
-        this.evolution = evolution;
-    }
-
+record RouteRule(Evolution evolution) {
     Stream<Violation> check() {
         var known = evolution.recorded().parts(evolution.subject(), Verb.ROUTES);
         var byFollower =

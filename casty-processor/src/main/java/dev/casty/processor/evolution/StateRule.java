@@ -14,15 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that a durable actor can read the states that earlier versions stored in journals. */
-final class StateRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-
-    StateRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-    }
-
+record StateRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
         var subject = evolution.subject();
         var fields = evolution.recorded().parts(subject, Verb.KEEPS);

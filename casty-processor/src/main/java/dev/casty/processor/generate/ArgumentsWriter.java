@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -172,9 +174,7 @@ final class ArgumentsWriter {
                 .addStatement(
                         "return $T.of($L)",
                         List.class,
-                        constructors.stream()
-                                .map(each -> CodeBlock.of("$S", signature(each)))
-                                .collect(CodeBlock.joining(", ")))
+                        commaSeparated(constructors, each -> CodeBlock.of("$S", signature(each))))
                 .build();
     }
 

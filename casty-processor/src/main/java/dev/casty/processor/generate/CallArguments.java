@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.CodeBlock;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Method;
@@ -15,7 +17,7 @@ final class CallArguments {
 
     // (Add) body, (CartContext) context, replyTo(context)
     CodeBlock of(Method method) {
-        return method.parameters().stream().map(this::argument).collect(CodeBlock.joining(", "));
+        return commaSeparated(method.parameters(), this::argument);
     }
 
     private CodeBlock argument(Parameter parameter) {

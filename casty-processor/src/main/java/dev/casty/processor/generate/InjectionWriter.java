@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -57,12 +59,9 @@ final class InjectionWriter {
     // private static final ActorConstructor CONSTRUCTOR =
     //         ActorConstructor.of(Payment.class, List.of("account", "bank"), String.class, Bank.class);
     private FieldSpec signature(String constant, Constructor constructor) {
-        var parameterNames = constructor.parameters().stream()
-                .map(each -> CodeBlock.of("$S", each.name()))
-                .collect(CodeBlock.joining(", "));
-        var parameterTypes = constructor.parameters().stream()
-                .map(each -> CodeBlock.of("$T.class", erased(each.type(), constructor)))
-                .collect(CodeBlock.joining(", "));
+        var parameterNames = commaSeparated(constructor.parameters(), each -> CodeBlock.of("$S", each.name()));
+        var parameterTypes = commaSeparated(
+                constructor.parameters(), each -> CodeBlock.of("$T.class", erased(each.type(), constructor)));
         return SourceFile.constant(ACTOR_CONSTRUCTOR, constant)
                 .initializer(
                         "$T.of($T.class, $T.of($L), $L)",
@@ -121,8 +120,7 @@ final class InjectionWriter {
     private static CodeBlock type(TypeName annotated) {
         var type = annotated.withoutAnnotations();
         if (type instanceof ParameterizedTypeName generic) {
-            var arguments =
-                    generic.typeArguments().stream().map(InjectionWriter::type).collect(CodeBlock.joining(", "));
+            var arguments = commaSeparated(generic.typeArguments(), InjectionWriter::type);
             return CodeBlock.of("$T.of($T.class, $L)", RuntimeTypes.GENERIC_TYPE, generic.rawType(), arguments);
         }
         if (type instanceof WildcardTypeName wildcard) {
@@ -158,9 +156,7 @@ final class InjectionWriter {
     // }
     private MethodSpec factoryMethod(String signature, Constructor constructor) {
         var given = givenName(constructor);
-        var arguments = constructor.parameters().stream()
-                .map(each -> argument(each, constructor, given))
-                .collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(constructor.parameters(), each -> argument(each, constructor, given));
         var constants = constructor.providedParameters().stream().map(names::of).collect(Collectors.joining(", "));
         var method = MethodSpec.methodBuilder("make")
                 .addModifiers(Modifier.STATIC)

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
@@ -87,7 +89,7 @@ final class KeyWriter {
     }
 
     static CodeBlock read(List<KeyShape.Part> parts) {
-        return parts.stream().map(each -> read(each.shape())).collect(CodeBlock.joining(", "));
+        return commaSeparated(parts, each -> read(each.shape()));
     }
 
     private static CodeBlock read(KeyShape shape) {

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -130,8 +132,8 @@ public final class ProjectorWriter {
         return CodeBlock.of(
                 "projection.$L($L)",
                 method.name(),
-                method.parameters().stream()
-                        .map(each -> ProjectionModel.isConnection(each) ? CodeBlock.of("connection.get()") : event)
-                        .collect(CodeBlock.joining(", ")));
+                commaSeparated(
+                        method.parameters(),
+                        each -> ProjectionModel.isConnection(each) ? CodeBlock.of("connection.get()") : event));
     }
 }

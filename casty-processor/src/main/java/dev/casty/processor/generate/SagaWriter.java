@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -47,7 +49,7 @@ public final class SagaWriter {
 
     public static GeneratedFile write(SagaModel saga) {
         var file = new SourceFile(
-                saga.declaration(), Set.of(), has(saga, "SuppressWarnings") ? Set.of() : saga.warnings());
+                saga.declaration(), Set.of(), saga.isAnnotated("SuppressWarnings") ? Set.of() : saga.warnings());
         var writer = new SagaWriter(saga, file.visibleClassBuilder(saga.actor()));
         writer.addHeader();
         writer.constructor.emit(writer.type);
@@ -83,12 +85,6 @@ public final class SagaWriter {
                 .build();
     }
 
-    private static boolean has(SagaModel saga, String annotation) {
-        return saga.annotations().stream()
-                .anyMatch(each -> each.type() instanceof ClassName name
-                        && name.simpleName().equals(annotation));
-    }
-
     // @Actor @Durable @Prefix("Trip") @Keyed("trip")
     // final class TripSaga extends Trip implements SagaActor<Booking> {
     private void addHeader() {
@@ -105,10 +101,10 @@ public final class SagaWriter {
                 .addField(FieldSpec.builder(waiters(), "sagaWaiters")
                         .initializer("new $T<>()", ArrayList.class)
                         .build());
-        if (!has(saga, "Durable")) {
+        if (!saga.isAnnotated("Durable")) {
             type.addAnnotation(annotation("Durable"));
         }
-        if (!has(saga, "Prefix")) {
+        if (!saga.isAnnotated("Prefix")) {
             type.addAnnotation(annotation("Prefix", String.join("_", owner.simpleNames())));
         }
     }
@@ -216,22 +212,19 @@ public final class SagaWriter {
         return CodeBlock.of(
                 isOverridden(target) ? "super.$L($L)" : "this.$L($L)",
                 target.method().name(),
-                target.method().parameters().stream()
-                        .map(each -> switch (each.role()) {
-                            case CONTEXT -> CodeBlock.of("ctx");
-                            case ARGUMENT -> CodeBlock.of("id");
-                            case MESSAGE -> CodeBlock.of("($T) body", each.type());
-                            default ->
-                                CodeBlock.of(
-                                        "$L",
-                                        target.provided().stream()
-                                                .filter(provided ->
-                                                        provided.parameter().equals(each))
-                                                .map(constructor::field)
-                                                .findFirst()
-                                                .orElseThrow());
-                        })
-                        .collect(CodeBlock.joining(", ")));
+                commaSeparated(target.method().parameters(), each -> switch (each.role()) {
+                    case CONTEXT -> CodeBlock.of("ctx");
+                    case ARGUMENT -> CodeBlock.of("id");
+                    case MESSAGE -> CodeBlock.of("($T) body", each.type());
+                    default ->
+                        CodeBlock.of(
+                                "$L",
+                                target.provided().stream()
+                                        .filter(provided -> provided.parameter().equals(each))
+                                        .map(constructor::field)
+                                        .findFirst()
+                                        .orElseThrow());
+                }));
     }
 
     /** Whether a method has the signature of the generated one that calls the {@code @End} method. */
@@ -364,11 +357,7 @@ public final class SagaWriter {
             all.add(".requests()");
         }
         if (isMixed && (usesService || step.effects().has(Trait.ASKS)) && step.undo() != null && !receivers.isEmpty()) {
-            all.add(
-                    ".receivers($L)",
-                    receivers.stream()
-                            .map(each -> CodeBlock.of("$T.class", each))
-                            .collect(CodeBlock.joining(", ")));
+            all.add(".receivers($L)", commaSeparated(receivers, each -> CodeBlock.of("$T.class", each)));
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
@@ -145,9 +147,7 @@ final class UnionRefWriter {
     //             members -> new ObserverRef((LoggerRef) members.get(0), (MetricsRef) members.get(1)));
     // }
     private void addCodec(TypeSpec.Builder type) {
-        var codecs = fields.stream()
-                .map(each -> CodeBlock.of("$T.codec()", each.type()))
-                .collect(CodeBlock.joining(", "));
+        var codecs = commaSeparated(fields, each -> CodeBlock.of("$T.codec()", each.type()));
         var members = fields.stream().map(each -> "union." + each.name()).collect(Collectors.joining(", "));
         var arguments = new ArrayList<CodeBlock>();
         for (int i = 0; i < fields.size(); i++) {
@@ -209,11 +209,11 @@ final class UnionRefWriter {
     //     return new ObserverRef((LoggerRef) mapper.apply(this.logger), mapMembers(this.nestedUnion, mapper));
     // }
     private void addWithMembers(TypeSpec.Builder type) {
-        var arguments = fields.stream()
-                .map(each -> each.isUnion()
+        var arguments = commaSeparated(
+                fields,
+                each -> each.isUnion()
                         ? CodeBlock.of("mapMembers(this.$L, mapper)", each.name())
-                        : CodeBlock.of("($T) mapper.apply(this.$L)", each.type(), each.name()))
-                .collect(CodeBlock.joining(", "));
+                        : CodeBlock.of("($T) mapper.apply(this.$L)", each.type(), each.name()));
         type.addMethod(MethodSpec.methodBuilder("withMembers")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)

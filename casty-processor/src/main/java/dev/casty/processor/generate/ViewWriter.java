@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -76,9 +78,7 @@ final class ViewWriter {
                         .addStatement(
                                 "return new $T[] {$L}",
                                 Object.class,
-                                view.columns().stream()
-                                        .map(each -> CodeBlock.of("row.$L()", each.accessor()))
-                                        .collect(CodeBlock.joining(", ")))
+                                commaSeparated(view.columns(), each -> CodeBlock.of("row.$L()", each.accessor())))
                         .build())
                 .addMethod(SourceFile.overriding("join", row)
                         .addParameter(ArrayTypeName.of(Object.class), "components")

@@ -194,6 +194,12 @@ public record SagaModel(
         return points;
     }
 
+    public boolean isAnnotated(String simpleName) {
+        return annotations.stream()
+                .anyMatch(each -> each.type() instanceof ClassName name
+                        && name.simpleName().equals(simpleName));
+    }
+
     /** Returns a name for a member of the generated actor that neither hides nor overrides one of the saga. */
     public String freeName(String preferred) {
         return memberNames.contains(preferred) ? freeName(preferred + "_") : preferred;

@@ -104,9 +104,7 @@ final class EventReader {
         if (annotation == null) {
             return null;
         }
-        var text = Annotations.value(annotation, "retention")
-                .flatMap(each -> Annotations.text(each.getValue()))
-                .orElse(FOREVER);
+        var text = Annotations.text(annotation, "retention").orElse(FOREVER);
         return new Value<>(
                 text.equals(FOREVER) ? new Parsed(text, Duration.ofMillis(Long.MAX_VALUE)) : DurationParser.parse(text),
                 Origin.of(actor, annotation));

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -98,7 +97,7 @@ final class KotlinMutability {
 
     private Optional<String> ofMembers(TypeElement type) {
         var subclasses = KotlinClass.of(type).stream().flatMap(each -> each.metadata().sealedSubclasses().stream());
-        var superclasses = StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
+        var superclasses = TypeHierarchy.of(type).classes().stream()
                 .skip(1)
                 .filter(each -> !each.getKind().isInterface() || KotlinClass.isKotlin(each));
         return ofDeclared(type)

@@ -22,9 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
@@ -89,9 +87,8 @@ public final class LateRefusalReader {
     }
 
     private List<FieldUses> fields(Predicate<String> isSelected) {
-        return StreamSupport.stream(hierarchy.classes().spliterator(), false)
-                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+        return hierarchy
+                .instanceFields()
                 .map(each -> new FieldUses(
                         each.getSimpleName().toString(),
                         UnpersistedChangeReader.shape(compilation, each.asType())

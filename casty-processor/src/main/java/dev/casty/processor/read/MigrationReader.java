@@ -80,9 +80,7 @@ public final class MigrationReader {
                 methods.read(method, (type, erased) -> Role.ARGUMENT),
                 isOfSavedState,
                 defaulted(method),
-                Annotations.value(annotation, "lossy")
-                        .filter(each -> Boolean.TRUE.equals(each.getValue()))
-                        .isPresent(),
+                Annotations.isSet(annotation, "lossy"),
                 sameMeaning(annotation));
     }
 
@@ -101,8 +99,7 @@ public final class MigrationReader {
                 .flatMap(each -> each.asType() instanceof DeclaredType type
                         ? Annotations.find(type.asElement(), DEFAULTED).stream()
                         : Stream.empty())
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> Annotations.text(each.getValue()).stream())
+                .flatMap(Annotations::texts)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -100,9 +100,7 @@ public final class ProjectionReader {
     }
 
     private static String text(AnnotationMirror annotation, String member) {
-        return Annotations.value(annotation, member)
-                .flatMap(each -> Annotations.text(each.getValue()))
-                .orElse("");
+        return Annotations.text(annotation, member).orElse("");
     }
 
     private Stream<TypeElement> eventsOf(TypeElement emitter) {

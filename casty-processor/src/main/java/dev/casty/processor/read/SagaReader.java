@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -130,7 +129,7 @@ public final class SagaReader {
     }
 
     private Set<String> memberNames(Predicate<Element> kind) {
-        return StreamSupport.stream(TypeHierarchy.of(saga).classes().spliterator(), false)
+        return TypeHierarchy.of(saga).classes().stream()
                 .flatMap(each -> each.getEnclosedElements().stream().filter(kind))
                 .map(each -> each.getSimpleName().toString())
                 .collect(Collectors.toSet());
@@ -205,9 +204,9 @@ public final class SagaReader {
                 undo,
                 when,
                 text(annotation, "timeout").map(DurationParser::parse).orElse(null),
-                isSet(annotation, "optional"),
-                isSet(annotation, "pointOfNoReturn"),
-                isSet(annotation, "trustRefusal"),
+                Annotations.isSet(annotation, "optional"),
+                Annotations.isSet(annotation, "pointOfNoReturn"),
+                Annotations.isSet(annotation, "trustRefusal"),
                 Annotations.has(method, RETIRED),
                 Annotations.find(method, RETIRED)
                         .flatMap(each -> text(each, "replacedBy"))
@@ -225,9 +224,10 @@ public final class SagaReader {
 
     private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {
         var declarations = new DeclaredEffectsReader(compilation, saga);
-        boolean requests =
-                effects.takesId(step) || isSet(annotation, "pointOfNoReturn") && declarations.takesService(step);
-        return new SagaModel.Contract(declarations.reach(step), requests && !isSet(annotation, "trustRefusal"));
+        boolean requests = effects.takesId(step)
+                || Annotations.isSet(annotation, "pointOfNoReturn") && declarations.takesService(step);
+        return new SagaModel.Contract(
+                declarations.reach(step), requests && !Annotations.isSet(annotation, "trustRefusal"));
     }
 
     private StepEffects effects(ExecutableElement method, String undo) {
@@ -261,16 +261,8 @@ public final class SagaReader {
                 : named(reference).map(this::stepName).findFirst().orElse(reference);
     }
 
-    private static boolean isSet(AnnotationMirror annotation, String member) {
-        return Annotations.value(annotation, member)
-                .filter(each -> Boolean.TRUE.equals(each.getValue()))
-                .isPresent();
-    }
-
     private static Optional<String> text(AnnotationMirror annotation, String member) {
-        return Annotations.value(annotation, member)
-                .flatMap(each -> Annotations.text(each.getValue()))
-                .filter(each -> !each.isEmpty());
+        return Annotations.text(annotation, member).filter(each -> !each.isEmpty());
     }
 
     private SagaModel.@Nullable Reference reference(

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -38,8 +37,7 @@ public final class SchemaDeclarations {
     /** Returns the strings in one of Casty's annotations on a type. */
     public Set<String> annotationValues(String type, String annotation) {
         return members.type(type).flatMap(each -> Annotations.find(each, KnownTypes.annotation(annotation))).stream()
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> Annotations.text(each.getValue()).stream())
+                .flatMap(Annotations::texts)
                 .collect(Collectors.toSet());
     }
 
@@ -61,8 +59,7 @@ public final class SchemaDeclarations {
     /** Returns what a Kotlin class declares about null for the property with a stable name, declared or inherited. */
     public Nullability nullability(String type, String property) {
         return members.type(type).stream()
-                .flatMap(each ->
-                        StreamSupport.stream(TypeHierarchy.of(each).classes().spliterator(), false))
+                .flatMap(each -> TypeHierarchy.of(each).classes().stream())
                 .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
                 .filter(each -> !each.getModifiers().contains(Modifier.STATIC)
                         && !each.getModifiers().contains(Modifier.TRANSIENT)
@@ -100,8 +97,7 @@ public final class SchemaDeclarations {
     public boolean hasProjection(String name, Collection<String> related) {
         return candidates(related)
                 .flatMap(each -> Annotations.find(each, KnownTypes.annotation("Projection")).stream())
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> Annotations.text(each.getValue()).stream())
+                .flatMap(Annotations::texts)
                 .anyMatch(name::equals);
     }
 

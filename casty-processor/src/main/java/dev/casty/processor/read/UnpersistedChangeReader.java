@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
@@ -152,7 +151,7 @@ public final class UnpersistedChangeReader {
     }
 
     private Stream<TypeElement> classes() {
-        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false);
+        return TypeHierarchy.of(type).classes().stream();
     }
 
     /** Any other interface is a service rather than state. */

@@ -6,6 +6,7 @@ import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Sharing;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -25,7 +24,6 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 /**
  * Decides from declared types which collections a field that is not persisted may refer to, if either field belongs to
@@ -50,7 +48,7 @@ final class UnreadableSharing {
         this.compilation = compilation;
         this.actor = actor;
         files = new SourceFiles(compilation.elements());
-        TypeHierarchy.of(actor).classes().forEach(each -> fieldsOf(each).forEach(declarations::add));
+        TypeHierarchy.of(actor).instanceFields().forEach(declarations::add);
     }
 
     static Durable apply(Compilation compilation, TypeElement actor, Durable durable) {
@@ -116,14 +114,10 @@ final class UnreadableSharing {
         }
         // The compiler doesn't show the private fields of the JDK's classes.
         return !type.getModifiers().contains(Modifier.FINAL)
-                || StreamSupport.stream(hierarchy.classes().spliterator(), false)
+                || hierarchy.classes().stream()
                         .anyMatch(each -> Compilation.qualifiedName(each).startsWith("java.util.")
-                                || fieldsOf(each).anyMatch(field -> mayReachCollection(field.asType(), seen)));
-    }
-
-    private static Stream<VariableElement> fieldsOf(TypeElement type) {
-        return ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+                                || Declarations.instanceFields(each)
+                                        .anyMatch(field -> mayReachCollection(field.asType(), seen)));
     }
 
     private static TypeElement ownerOf(VariableElement field) {

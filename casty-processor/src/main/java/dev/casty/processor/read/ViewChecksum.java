@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
@@ -30,7 +29,7 @@ final class ViewChecksum {
 
     /** Returns an empty string if the source is unavailable. */
     static String of(Compilation compilation, TypeElement actor) {
-        var classes = StreamSupport.stream(TypeHierarchy.of(actor).classes().spliterator(), false)
+        var classes = TypeHierarchy.of(actor).classes().stream()
                 .filter(each -> !KotlinClass.isKotlin(each))
                 .toList();
         var stableNames = new HashMap<String, String>();

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.ElementKind;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
@@ -77,9 +76,7 @@ final class ViewReader {
 
     /** Returns the fields that the row's constructor sets, in its order. A Kotlin data class has a component method for each. */
     private static List<VariableElement> components(TypeElement row) {
-        var fields = ElementFilter.fieldsIn(row.getEnclosedElements()).stream()
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
-                .toList();
+        var fields = Declarations.instanceFields(row).toList();
         boolean isDataClass = KotlinClass.isKotlin(row)
                 && ElementFilter.methodsIn(row.getEnclosedElements()).stream()
                         .anyMatch(each -> each.getSimpleName().contentEquals("component" + fields.size()));

@@ -65,9 +65,9 @@ public final class SagaValidator {
             invalidClass(
                     "the generated actor must be able to extend it",
                     "declare it as an abstract class that is not private, generic or inner");
-        } else if (isAnnotated("Actor")) {
+        } else if (saga.isAnnotated("Actor")) {
             invalidClass("it is an @Actor", "remove @Actor, which @Saga implies");
-        } else if (!isAnnotated("Keyed")) {
+        } else if (!saga.isAnnotated("Keyed")) {
             invalidClass("it has no key", "annotate it with @Keyed");
         } else if (saga.constructors().size() != 1
                 || saga.constructors().getFirst().visibility() == Visibility.PRIVATE) {
@@ -80,12 +80,6 @@ public final class SagaValidator {
                     "it must have one @Start method, at least one step, and at most one @End method",
                     "declare them in the class itself");
         }
-    }
-
-    private boolean isAnnotated(String annotation) {
-        return saga.annotations().stream()
-                .anyMatch(each -> each.type() instanceof ClassName name
-                        && name.simpleName().equals(annotation));
     }
 
     private void invalidClass(String reason, String help) {

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.codec;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
@@ -79,9 +81,7 @@ final class DataClassCode {
             return code.build();
         }
         var copy = names.get("the copy");
-        var arguments = data.parameters().stream()
-                .map(each -> CodeBlock.of("value.$L", each.read()))
-                .collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(data.parameters(), each -> CodeBlock.of("value.$L", each.read()));
         code.addStatement("$T $L = new $L($L)", local, copy, constructor, arguments);
         for (var each : verified) {
             code.beginControlFlow("if (!$1T.deepEquals($2L.$3L, value.$3L))", RuntimeTypes.OBJECTS, copy, each.read());
@@ -103,9 +103,7 @@ final class DataClassCode {
         if (index < 0 || !property.hasDefault() || !component.type().isPrimitive()) {
             return Optional.empty();
         }
-        var arguments = data.parameters().stream()
-                .map(each -> CodeBlock.of("value.$L", each.read()))
-                .collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(data.parameters(), each -> CodeBlock.of("value.$L", each.read()));
         var masks = IntStream.range(0, KotlinDefaults.masks(data))
                 .mapToObj(each -> each == index / Integer.SIZE ? "1 << " + index % Integer.SIZE : "0")
                 .collect(Collectors.joining(", "));
@@ -207,9 +205,7 @@ final class DataClassCode {
     }
 
     private CodeBlock variables(List<Property> properties) {
-        return properties.stream()
-                .map(each -> CodeBlock.of("$L", variable(each)))
-                .collect(CodeBlock.joining(", "));
+        return commaSeparated(properties, each -> CodeBlock.of("$L", variable(each)));
     }
 
     private String variable(Property property) {

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.codec;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -90,13 +92,10 @@ public final class ExceptionsWriter {
     }
 
     private static CodeBlock codec(ExceptionModel exception, ClassName parts, CodecTable codecs) {
-        var taken = exception.parts().stream()
-                .map(each -> CodeBlock.of("thrown.$L", each.access()))
-                .collect(CodeBlock.joining(", "));
-        var given = exception.arguments().stream()
-                .map(each ->
-                        each instanceof Part part ? CodeBlock.of("parts.$L()", part.name()) : CodeBlock.of("cause"))
-                .collect(CodeBlock.joining(", "));
+        var taken = commaSeparated(exception.parts(), each -> CodeBlock.of("thrown.$L", each.access()));
+        var given = commaSeparated(
+                exception.arguments(),
+                each -> each instanceof Part part ? CodeBlock.of("parts.$L()", part.name()) : CodeBlock.of("cause"));
         return CodeBlock.of(
                 "$T.of(\n$>$>$L,\nthrown -> new $T($L),\n(parts, cause) -> new $T($L))$<$<",
                 RuntimeTypes.EXCEPTION_CODEC,

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.codec;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
@@ -162,9 +164,7 @@ final class ProductCodecWriter {
         if (kotlin != null) {
             return method.addCode(kotlin.construct(localType(), constructor())).build();
         }
-        var arguments = components.stream()
-                .map(each -> CodeBlock.of("$L", names.get(each)))
-                .collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(components, each -> CodeBlock.of("$L", names.get(each)));
         return method.addStatement("return new $L($L)", constructor(), arguments)
                 .build();
     }

@@ -168,13 +168,7 @@ public final class SignatureWriter {
         int group = begin('(');
         markDropped(group, behavior.declaration().name());
         for (var each : behavior.restoredFields()) {
-            mark(SENSITIVE, group, each.stableName(), each.isSensitive());
-            mark(REQUIRED, group, each.stableName(), each.isRequired());
-            mark(
-                    BOXED,
-                    group,
-                    each.stableName(),
-                    each.type().withoutAnnotations().isBoxedPrimitive());
+            markValue(group, each.stableName(), each.type(), each.isSensitive(), each.isRequired());
             name(each.stableName());
             write(each.type());
         }
@@ -192,18 +186,18 @@ public final class SignatureWriter {
     private void markComponents(int group, TypeName type, List<Component> components) {
         markDropped(group, type);
         for (var each : components) {
-            mark(SENSITIVE, group, each.stableName(), each.isSensitive());
-            mark(REQUIRED, group, each.stableName(), each.isRequired());
-            mark(
-                    BOXED,
-                    group,
-                    each.stableName(),
-                    each.type().withoutAnnotations().isBoxedPrimitive());
+            markValue(group, each.stableName(), each.type(), each.isSensitive(), each.isRequired());
         }
         for (var each : types.dataClass(type).map(DataClass::properties).orElse(List.of())) {
             boolean hasOwnValue = each.hasDefault() || !(each.restore() instanceof Argument);
             mark(DEFAULTED, group, each.component().stableName(), hasOwnValue);
         }
+    }
+
+    private void markValue(int group, String name, TypeName type, boolean isSensitive, boolean isRequired) {
+        mark(SENSITIVE, group, name, isSensitive);
+        mark(REQUIRED, group, name, isRequired);
+        mark(BOXED, group, name, type.withoutAnnotations().isBoxedPrimitive());
     }
 
     private void markDropped(int group, TypeName type) {

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.state;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -214,9 +216,7 @@ final class BehaviorStateWriter {
     // new Cart.Paying(amount)
     // actor.new CheckedOut()
     private static CodeBlock instance(PersistedBehavior behavior, NameAllocator names) {
-        var arguments = behavior.fields().stream()
-                .map(each -> CodeBlock.of("$L", names.get(each.name())))
-                .collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(behavior.fields(), each -> CodeBlock.of("$L", names.get(each.name())));
         var declaration = behavior.declaration();
         return declaration.inner()
                 ? CodeBlock.of("actor.new $L($L)", declaration.name().simpleName(), arguments)

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.state;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -185,7 +187,7 @@ final class FieldStateWriter {
                 "recorder.$L($L, $L)",
                 as.simpleName().toLowerCase(Locale.ROOT),
                 ValueCode.asPlain(field.type(), value),
-                arguments.stream().map(codecs::codec).collect(CodeBlock.joining(", ")));
+                commaSeparated(arguments, codecs::codec));
         return Detection.isWrapped(codecs.types(), field)
                 ? CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), recorded))
                 : recorded;

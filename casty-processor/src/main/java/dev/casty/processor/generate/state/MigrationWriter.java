@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.state;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -168,8 +170,7 @@ final class MigrationWriter {
                             .endControlFlow());
         }
         inputs.forEach(each -> read(each, names.newName(CodecNames.variable(each.name()), each), method));
-        var arguments =
-                inputs.stream().map(each -> CodeBlock.of("$L", names.get(each))).collect(CodeBlock.joining(", "));
+        var arguments = commaSeparated(inputs, each -> CodeBlock.of("$L", names.get(each)));
         if (migration.isOfSavedState() && !migration.parameterType().isPrimitive()) {
             returnIf(CodeBlock.of("$L == null", arguments), method);
         }
@@ -255,7 +256,7 @@ final class MigrationWriter {
                 .map(kind -> CodeBlock.of(
                         ", recorder -> recorder.$L(null, $L)",
                         kind.simpleName().toLowerCase(Locale.ROOT),
-                        plain.arguments().stream().map(codecs::codec).collect(CodeBlock.joining(", "))))
+                        commaSeparated(plain.arguments(), codecs::codec)))
                 .orElse(CodeBlock.of(""));
     }
 

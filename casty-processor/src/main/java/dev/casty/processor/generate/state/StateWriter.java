@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.state;
 
+import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -93,9 +95,7 @@ public final class StateWriter {
     private CodeBlock fieldNames() {
         return durable.isCustom()
                 ? CodeBlock.of("CUSTOM")
-                : durable.inRecoveryOrder().stream()
-                        .map(each -> CodeBlock.of("$S", each.stableName()))
-                        .collect(CodeBlock.joining(", "));
+                : commaSeparated(durable.inRecoveryOrder(), each -> CodeBlock.of("$S", each.stableName()));
     }
 
     // @Override

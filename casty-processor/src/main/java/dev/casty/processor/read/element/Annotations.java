@@ -59,6 +59,21 @@ public final class Annotations {
         return value instanceof String text && !text.equals("<error>") ? Optional.of(text) : Optional.empty();
     }
 
+    /** Returns an element's explicit string value. */
+    public static Optional<String> text(AnnotationMirror annotation, String member) {
+        return value(annotation, member).flatMap(each -> text(each.getValue()));
+    }
+
+    /** Returns the strings of the element {@code value}. */
+    public static Stream<String> texts(AnnotationMirror annotation) {
+        return values(annotation, "value").stream().flatMap(each -> text(each.getValue()).stream());
+    }
+
+    /** Returns whether a boolean element is explicitly true. */
+    public static boolean isSet(AnnotationMirror annotation, String member) {
+        return value(annotation, member).stream().anyMatch(each -> Boolean.TRUE.equals(each.getValue()));
+    }
+
     /** Returns an element's explicit value; empty if the default applies. */
     public static Optional<AnnotationValue> value(AnnotationMirror annotation, String member) {
         for (var each : annotation.getElementValues().entrySet()) {

@@ -6,10 +6,13 @@ import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads the kind, visibility and modifiers of declarations. */
 public final class Declarations {
@@ -78,5 +81,11 @@ public final class Declarations {
             effectiveVisibility = effectiveVisibility.narrower(visibility(enclosing));
         }
         return effectiveVisibility;
+    }
+
+    /** Returns the non-static fields that a class itself declares. */
+    public static Stream<VariableElement> instanceFields(TypeElement type) {
+        return ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
     }
 }

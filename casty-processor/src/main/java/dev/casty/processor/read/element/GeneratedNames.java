@@ -85,9 +85,7 @@ public final class GeneratedNames {
     }
 
     private static Optional<String> prefix(TypeElement owner) {
-        return Annotations.find(owner, KnownTypes.PREFIX)
-                .flatMap(each -> Annotations.value(each, "value"))
-                .flatMap(each -> Annotations.text(each.getValue()));
+        return Annotations.find(owner, KnownTypes.PREFIX).flatMap(each -> Annotations.text(each, "value"));
     }
 
     /** Returns whether {@code owner} registered a name first. {@code Outer.Cart} and {@code Outer_Cart} compete. */

@@ -35,9 +35,7 @@ public final class StableNames {
     }
 
     private static Optional<String> declared(Element element, ClassName annotation) {
-        return Annotations.find(element, annotation)
-                .flatMap(each -> Annotations.value(each, "value"))
-                .flatMap(each -> Annotations.text(each.getValue()));
+        return Annotations.find(element, annotation).flatMap(each -> Annotations.text(each, "value"));
     }
 
     /**

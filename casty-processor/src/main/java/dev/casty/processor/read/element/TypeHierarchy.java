@@ -1,13 +1,16 @@
 package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -54,8 +57,13 @@ public final class TypeHierarchy {
     }
 
     /** Returns the class, its superclasses from nearest to farthest, and then its interfaces. */
-    public Iterable<TypeElement> classes() {
+    public Collection<TypeElement> classes() {
         return classes.values();
+    }
+
+    /** Returns the non-static fields of the class and its superclasses. */
+    public Stream<VariableElement> instanceFields() {
+        return classes().stream().flatMap(Declarations::instanceFields);
     }
 
     public int size() {

@@ -105,7 +105,7 @@ public final class CallReader {
     }
 
     private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {
-        var time = Annotations.value(annotation, "time").flatMap(each -> Annotations.text(each.getValue()));
+        var time = Annotations.text(annotation, "time");
         var count = Annotations.value(annotation, "count")
                 .map(AnnotationValue::getValue)
                 .orElse(null);

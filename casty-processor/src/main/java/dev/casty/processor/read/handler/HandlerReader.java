@@ -7,7 +7,6 @@ import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Compilation;
@@ -15,13 +14,12 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
-import dev.casty.processor.read.type.TypeUse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
@@ -56,21 +54,7 @@ public final class HandlerReader {
             TypeMirror replyType,
             Optional<MessageParameter> message,
             @Nullable RetryModel retry,
-            @Nullable LimitModel limit) {
-        DeclaredHandler(
-                Method method,
-                Reply reply,
-                Visibility replyVisibility,
-                TypeMirror replyType,
-                Optional<MessageParameter> message,
-                @Nullable RetryModel retry) {
-            this(method, reply, replyVisibility, replyType, message, retry, null);
-        }
-
-        DeclaredHandler with(@Nullable LimitModel declared) {
-            return new DeclaredHandler(method, reply, replyVisibility, replyType, message, retry, declared);
-        }
-    }
+            @Nullable LimitModel limit) {}
 
     /** The message class that a handler's parameter declares. */
     public record MessageParameter(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
@@ -81,80 +65,66 @@ public final class HandlerReader {
 
     /** Reads the handlers among the methods of a class. */
     public List<DeclaredHandler> read(List<Members.Member> members) {
-        var handlers = new ArrayList<DeclaredHandler>();
-        for (var each : members) {
-            if (each.annotations().contains(KnownTypes.ON)) {
-                handlers.add(
-                        read(each.method(), retries.read(each).orElse(null)).with(LimitReader.read(each, types)));
-            }
-        }
-        return handlers;
+        return members.stream()
+                .filter(each -> each.annotations().contains(KnownTypes.ON))
+                .map(this::handler)
+                .toList();
     }
 
-    private DeclaredHandler read(ExecutableElement element, @Nullable RetryModel retry) {
+    private DeclaredHandler handler(Members.Member member) {
+        var retry = retries.read(member).orElse(null);
+        var element = member.method();
         var method = methods.read(
                 element, (type, erased) -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
         var seen = methods.typeOf(element);
-        for (int i = 0; i < method.parameters().size(); i++) {
-            if (method.parameters().get(i).role() == Role.REPLY_TO) {
-                var reply = argument(seen.getParameterTypes().get(i), KnownTypes.REPLY_TO, element);
-                return new DeclaredHandler(
-                        method,
-                        new Reply.ViaReplyTo(reply.use().name()),
-                        reply.use().visibility(),
-                        reply.type(),
-                        messageParameter(method, seen.getParameterTypes()),
-                        retry);
-            }
-        }
-        return returning(
-                method, seen.getReturnType(), element, messageParameter(method, seen.getParameterTypes()), retry);
+        var reply = reply(method, seen, element);
+        var message = messageParameter(method, seen.getParameterTypes());
+        return new DeclaredHandler(
+                method,
+                reply.form(),
+                reply.visibility(),
+                reply.type(),
+                message,
+                retry,
+                LimitReader.read(member, types));
     }
 
-    private DeclaredHandler returning(
-            Method method,
-            TypeMirror returned,
-            Element where,
-            Optional<MessageParameter> messageParameter,
-            @Nullable RetryModel retry) {
+    private record DeclaredReply(Reply form, Visibility visibility, TypeMirror type) {}
+
+    private DeclaredReply reply(Method method, ExecutableType seen, Element where) {
+        for (int i = 0; i < method.parameters().size(); i++) {
+            if (method.parameters().get(i).role() == Role.REPLY_TO) {
+                return argument(seen.getParameterTypes().get(i), KnownTypes.REPLY_TO, where, Reply.ViaReplyTo::new);
+            }
+        }
+        var returned = seen.getReturnType();
         if (returned.getKind() == TypeKind.VOID || method.returnType().equals(KnownTypes.VOID)) {
-            return new DeclaredHandler(
-                    method, new Reply.Acknowledgement(), Visibility.PUBLIC, returned, messageParameter, retry);
+            return new DeclaredReply(new Reply.Acknowledgement(), Visibility.PUBLIC, returned);
         }
         if (compilation
                 .classOf(returned)
                 .filter(each -> TypeHierarchy.of(each).contains(KnownTypes.COMPLETION_STAGE))
                 .isPresent()) {
-            var reply = argument(returned, KnownTypes.COMPLETION_STAGE, where);
-            return new DeclaredHandler(
-                    method,
-                    new Reply.Stage(reply.use().name()),
-                    reply.use().visibility(),
-                    reply.type(),
-                    messageParameter,
-                    retry);
+            return argument(returned, KnownTypes.COMPLETION_STAGE, where, Reply.Stage::new);
         }
-        var reply = types.read(returned, where);
-        return new DeclaredHandler(
-                method, new Reply.Value(reply.name()), reply.visibility(), returned, messageParameter, retry);
+        var use = types.read(returned, where);
+        return new DeclaredReply(new Reply.Value(use.name()), use.visibility(), returned);
     }
-
-    /** A type argument that is a reply type. */
-    private record Argument(TypeMirror type, TypeUse use) {}
 
     /**
      * Returns the reply type of a {@code ReplyTo} or {@code CompletionStage}. A wildcard becomes its bound,
      * {@code Void} becomes void, and a missing argument becomes {@code Object}.
      */
-    private Argument argument(TypeMirror type, ClassName supertype, Element where) {
+    private DeclaredReply argument(
+            TypeMirror type, ClassName supertype, Element where, Function<TypeName, Reply> form) {
         var argument = compilation.argument(type, supertype).flatMap(HandlerReader::bound);
         if (argument.isEmpty()) {
-            return new Argument(type, new TypeUse(ClassName.OBJECT, true, Visibility.PUBLIC));
+            return new DeclaredReply(form.apply(ClassName.OBJECT), Visibility.PUBLIC, type);
         }
         var use = types.read(argument.get(), where);
-        return new Argument(
-                argument.get(),
-                use.name().equals(KnownTypes.VOID) ? new TypeUse(TypeName.VOID, true, Visibility.PUBLIC) : use);
+        return use.name().equals(KnownTypes.VOID)
+                ? new DeclaredReply(form.apply(TypeName.VOID), Visibility.PUBLIC, argument.get())
+                : new DeclaredReply(form.apply(use.name()), use.visibility(), argument.get());
     }
 
     private static Optional<TypeMirror> bound(TypeMirror argument) {
@@ -173,10 +143,8 @@ public final class HandlerReader {
         }
         var parameter = messages.get(0);
         var mirror = mirrors.get(method.parameters().indexOf(parameter));
-        return compilation.classOf(mirror).map(each -> messageParameter(each, mirror, parameter));
-    }
-
-    private static MessageParameter messageParameter(TypeElement element, TypeMirror mirror, Parameter parameter) {
-        return new MessageParameter(element, mirror, parameter.type(), parameter.origin());
+        return compilation
+                .classOf(mirror)
+                .map(each -> new MessageParameter(each, mirror, parameter.type(), parameter.origin()));
     }
 }

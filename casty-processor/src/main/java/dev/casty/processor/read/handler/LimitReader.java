@@ -39,9 +39,7 @@ public final class LimitReader {
     }
 
     private static String text(AnnotationMirror annotation, String member, String otherwise) {
-        return Annotations.value(annotation, member)
-                .flatMap(each -> Annotations.text(each.getValue()))
-                .orElse(otherwise);
+        return Annotations.text(annotation, member).orElse(otherwise);
     }
 
     private static int number(AnnotationMirror annotation, String member) {

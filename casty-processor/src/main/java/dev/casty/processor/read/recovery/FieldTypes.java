@@ -11,7 +11,6 @@ import dev.casty.processor.read.source.SourceFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -19,7 +18,6 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 /** Answers questions about an actor's fields from their declarations, where the code that uses them is out of sight. */
 record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor) {
@@ -112,8 +110,6 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
     }
 
     private static Stream<VariableElement> fields(TypeElement type) {
-        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
-                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+        return TypeHierarchy.of(type).instanceFields();
     }
 }

@@ -5,7 +5,6 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -58,7 +57,7 @@ record HiddenCode(Compilation compilation, TypeElement saga) {
     }
 
     private static boolean inheritsNoMethods(TypeElement type) {
-        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
+        return TypeHierarchy.of(type).classes().stream()
                 .skip(1)
                 .filter(each -> !Compilation.qualifiedName(each).matches("java\\.lang\\.(Object|Record)"))
                 .allMatch(each ->

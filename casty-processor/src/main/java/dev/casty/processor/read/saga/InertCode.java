@@ -1,6 +1,7 @@
 package dev.casty.processor.read.saga;
 
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 /** Recognizes the classes and constants that a step can use without having an effect that an undo method would reverse. */
 final class InertCode {
@@ -58,8 +58,7 @@ final class InertCode {
             return isLibraryValue(type);
         }
         return !seen.add(type)
-                || ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
-                        .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+                || Declarations.instanceFields(type)
                         .allMatch(each -> each.getModifiers().contains(Modifier.FINAL) && isValue(each.asType(), seen));
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -77,8 +76,7 @@ final class NameScope {
     }
 
     private static Stream<Element> membersOf(TypeElement type) {
-        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
-                .flatMap(each -> each.getEnclosedElements().stream());
+        return TypeHierarchy.of(type).classes().stream().flatMap(each -> each.getEnclosedElements().stream());
     }
 
     /** Returns whether a type, as written in the source or printed by the compiler, is the context of the class. */

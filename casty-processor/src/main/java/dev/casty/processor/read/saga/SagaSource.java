@@ -8,7 +8,6 @@ import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
 
 /** The source of the methods of a saga, or of a class that it uses. There is none for a Kotlin class, whose stub has no bodies. */
@@ -17,7 +16,7 @@ public final class SagaSource {
     private final NameScope scope;
 
     public SagaSource(Compilation compilation, TypeElement saga) {
-        var readable = StreamSupport.stream(TypeHierarchy.of(saga).classes().spliterator(), false)
+        var readable = TypeHierarchy.of(saga).classes().stream()
                 .filter(each -> !KotlinClass.isKotlin(each))
                 .toList();
         methods = new ClassSource(compilation.names().sourceFiles(), readable, List.of()).methods(List.of());

@@ -6,6 +6,7 @@ import dev.casty.processor.model.ExceptionModel.Argument;
 import dev.casty.processor.model.ExceptionModel.Cause;
 import dev.casty.processor.model.ExceptionModel.Part;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeMirror;
@@ -67,9 +67,7 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
             types = new TypeReader(compilation, actor);
             for (var each : TypeHierarchy.of(type).classes()) {
                 if (ExceptionReader.isUserDefined(ClassName.get(each).packageName())) {
-                    ElementFilter.fieldsIn(each.getEnclosedElements()).stream()
-                            .filter(field -> !field.getModifiers().contains(Modifier.STATIC))
-                            .forEach(fields::add);
+                    Declarations.instanceFields(each).forEach(fields::add);
                     methods.addAll(ElementFilter.methodsIn(each.getEnclosedElements()));
                 }
             }

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
@@ -69,8 +68,7 @@ public final class MarkReader {
 
     /** Returns whether a class or one of its supertypes is annotated. */
     public static boolean isSensitiveClass(TypeElement type) {
-        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
-                .anyMatch(each -> Annotations.has(each, KnownTypes.SENSITIVE));
+        return TypeHierarchy.of(type).classes().stream().anyMatch(each -> Annotations.has(each, KnownTypes.SENSITIVE));
     }
 
     /** With {@code isOpaque}, a value can't be taken apart, so a sensitive part makes all of it sensitive. */
@@ -131,9 +129,7 @@ public final class MarkReader {
     }
 
     private static Stream<String> dropped(TypeElement type) {
-        return Annotations.find(type, DROPPED).stream()
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> Annotations.text(each.getValue()).stream());
+        return Annotations.find(type, DROPPED).stream().flatMap(Annotations::texts);
     }
 
     TypeMarks marks() {

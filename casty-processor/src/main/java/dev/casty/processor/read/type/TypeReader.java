@@ -104,8 +104,7 @@ public final class TypeReader {
 
     private static boolean isForRemoval(Element element) {
         return Annotations.find(element, ClassName.get(Deprecated.class))
-                .flatMap(each -> Annotations.value(each, "forRemoval"))
-                .filter(each -> Boolean.TRUE.equals(each.getValue()))
+                .filter(each -> Annotations.isSet(each, "forRemoval"))
                 .isPresent();
     }
 

@@ -32,9 +32,7 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
 
     /** Returns whether the handler takes a valid message type that is outside the protocol. */
     static boolean isOutsideProtocol(Handler handler) {
-        return handler.acceptedMessages().isEmpty()
-                && handler.messages().size() == 1
-                && handler.messages().get(0).kind().isMessage();
+        return handler.acceptedMessages().isEmpty() && HandledType.isValid(handler);
     }
 
     private static Violation notInProtocol(Handler handler, ActorModel actor) {
