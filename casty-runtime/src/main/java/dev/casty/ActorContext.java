@@ -176,9 +176,9 @@ public interface ActorContext<R extends ActorRef> {
      * receiver processes it exactly once, and any other receiver at least once. Deliveries to one receiver are handled
      * in order, so a delivery that keeps failing delays the later ones.
      *
-     * <p>A failed attempt is retried with exponential backoff. By default a durable receiver gets three attempts, after
-     * which the message stays in the sender's state as a dead letter and {@link SystemEvent.DeadLetter} reports it. A
-     * non-durable receiver is retried until it succeeds. {@link dev.casty.annotation.Retry} overrides both defaults.
+     * <p>A failed attempt is retried with exponential backoff until it succeeds. Without {@code -Acasty.defaults}, a
+     * durable receiver gets three attempts, after which the message stays in the sender's state as a
+     * {@linkplain SystemEvent.DeadLetter dead letter}. {@link dev.casty.annotation.Retry} overrides both defaults.
      *
      * <p>If a non-durable receiver returns a message that this actor accepts, directly or as a {@code CompletionStage},
      * this actor handles it exactly once, ahead of its mailbox. Use this to call an external system; see
@@ -356,9 +356,10 @@ public interface ActorContext<R extends ActorRef> {
      * letter.
      *
      * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped, and a message that
-     * was sent becomes a dead letter. *
-     * <p>A durable actor that was compiled with {@code -Acasty.defaults=2} is rolled back when the handler returns, as if it had thrown
-     * a refusal. Any other actor keeps the handler's changes.
+     * was sent becomes a dead letter.
+     *
+     * <p>With {@code -Acasty.defaults=2} or later, a durable actor is rolled back when the handler returns, as if it
+     * had thrown a refusal. Any other actor keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */
