@@ -56,7 +56,7 @@
                 </annotationProcessorPath>
               </annotationProcessorPaths>
               <annotationProcessorArgs>
-                <annotationProcessorArg>casty.defaults=2</annotationProcessorArg>
+                <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
               </annotationProcessorArgs>
               <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
               <correctErrorTypes>true</correctErrorTypes>

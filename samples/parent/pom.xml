@@ -63,7 +63,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <arg>-Acasty.defaults=2</arg>
+            <arg>-Acasty.defaults=3</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.children="append">
             <path>

@@ -16,7 +16,7 @@
         <annotationProcessorPaths><path>
           <groupId>dev.casty</groupId><artifactId>casty-processor</artifactId><version>0.1.0-SNAPSHOT</version>
         </path></annotationProcessorPaths>
-        <compilerArgs><arg>-Acasty.defaults=2</arg></compilerArgs>
+        <compilerArgs><arg>-Acasty.defaults=3</arg></compilerArgs>
       </configuration>
     </plugin>
     <!-- Finds an installed JDK 21 or newer when Maven itself runs on an older Java. -->

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The samples are compiled with {@code -Acasty.defaults=2}. */
+/** The samples are compiled with {@code -Acasty.defaults=3}. */
 class DefaultsTest {
     /** A message that fails until a given time. */
     record Add(Instant worksFrom) {}

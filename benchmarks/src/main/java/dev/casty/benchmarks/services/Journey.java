@@ -24,12 +24,12 @@ abstract class Journey {
         calls = plan.calls();
     }
 
-    @Step
+    @Step(undo = "nothing")
     void flight() {
         done++;
     }
 
-    @Step
+    @Step(undo = "nothing")
     void hotel() {
         done++;
     }
@@ -41,6 +41,8 @@ abstract class Journey {
             ctx.call(AccountRef.of(ctx, "driver" + i), new Account.Credit(false));
         }
     }
+
+    void nothing() {}
 
     @OnResult(Account.class)
     void credited(Account.Credit call, Result<Long> result) {

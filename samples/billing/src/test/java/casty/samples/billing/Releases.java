@@ -17,7 +17,7 @@ record Releases(String first, String canary, String last) {
     private static final String MIGRATION = """
         record V1(int price) {}
         record V2(java.math.BigDecimal euros) {}
-        @dev.casty.annotation.Migrate(from = 1)
+        @dev.casty.annotation.Migrate(from = 1, sameMeaning = {Invoiced.class, Settle.class, Subscribe.class})
         static V2 toEuros(V1 old) { return new V2(java.math.BigDecimal.valueOf(old.price(), 2)); }
         java.math.BigDecimal euros = java.math.BigDecimal.valueOf(0, 2);
         private int price() { return euros.movePointRight(2).intValueExact(); }
@@ -45,6 +45,7 @@ record Releases(String first, String canary, String last) {
         var arguments = new ArrayList<>(List.of(
                 "-proc:full",
                 "-parameters",
+                "-Acasty.defaults=3",
                 "-Acasty.schema=" + schema,
                 "-Acasty.schema.update=true",
                 "-cp",

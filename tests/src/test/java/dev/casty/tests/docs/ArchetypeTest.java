@@ -58,7 +58,7 @@ class ArchetypeTest {
     @EnumSource
     void theBuildHasTheSafeDefaultsAndTheLintPlugin(Archetype archetype) throws IOException {
         assertThat(archetype.generate(PACKAGE).get("pom.xml"))
-                .contains("<arg>-Acasty.defaults=2</arg>", "<casty.schema.update>false<")
+                .contains("<arg>-Acasty.defaults=3</arg>", "<casty.schema.update>false<")
                 .containsSubsequence("<annotationProcessorPaths>", "casty-lint", "</annotationProcessorPaths>");
     }
 
