@@ -163,8 +163,8 @@ class SchemaBuildTest {
 
     @Test
     void anUnknownVersionOfTheDefaultsIsAnError() {
-        assertThat(compile(till("src"), "-Acasty.defaults=3"))
-                .contains("ERROR: -Acasty.defaults must be a version from 1 to 2, but was 3");
+        assertThat(compile(till("src"), "-Acasty.defaults=4"))
+                .contains("ERROR: -Acasty.defaults must be a version from 1 to 3, but was 4");
     }
 
     @Test
