@@ -47,7 +47,7 @@ final class Checker {
         var sorted = blueprints.stream()
                 .sorted(Comparator.comparing(each -> each.riskyFeatures().toString()))
                 .toList();
-        for (var group : Defaults.group(sorted, Blueprint::seed).values()) {
+        for (var group : Defaults.V3.group(sorted, Blueprint::seed).values()) {
             for (int i = 0; i < group.size(); i += BATCH_SIZE) {
                 var batch = group.subList(i, Math.min(group.size(), i + BATCH_SIZE));
                 checkBatch(batch.stream().map(Blueprint::write).toList(), List.of(), verdicts);
@@ -118,7 +118,8 @@ final class Checker {
         var classPath = Stream.concat(
                         library.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
                 .collect(joining(File.pathSeparator));
-        var defaults = Defaults.forSeed(programs.getFirst().blueprint().seed()).option();
+        var defaults =
+                Defaults.V3.orOlder(programs.getFirst().blueprint().seed()).option();
         try {
             return Compiled.withCasty(
                     folder, sources, defaults, "-cp", classPath, "-Xmaxerrs", NO_LIMIT, "-Xmaxwarns", NO_LIMIT);

@@ -3,7 +3,6 @@ package dev.casty.tests.workflows;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.casty.tests.fixtures.Defaults;
-import dev.casty.tests.fixtures.ExpectedFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -26,7 +25,8 @@ final class Checker {
                 var sagas = LongStream.range(firstSeed + i, firstSeed + Math.min(i + BATCH_SIZE, classes))
                         .mapToObj(ShapeGenerator::generate)
                         .toList();
-                Defaults.group(sagas, SagaShape::seed)
+                Defaults.V3
+                        .group(sagas, SagaShape::seed)
                         .forEach((defaults, group) -> checkBatch(group, defaults, scratch, tally));
             }
         } finally {
@@ -35,7 +35,7 @@ final class Checker {
     }
 
     private static void checkBatch(List<SagaShape> sagas, Defaults defaults, Path scratch, Tally tally) {
-        var twins = sagas.stream().filter(Checker::isExtractable).map(SagaShape::extracted);
+        var twins = sagas.stream().filter(each -> isExtractable(each, defaults)).map(SagaShape::extracted);
         try (var build = Build.compile(Stream.concat(sagas.stream(), twins).toList(), defaults, scratch, tally)) {
             for (var saga :
                     build.sagas().stream().filter(each -> !each.isExtracted()).toList()) {
@@ -50,8 +50,9 @@ final class Checker {
         }
     }
 
-    private static boolean isExtractable(SagaShape saga) {
-        return !ExpectedFailure.EXTRACTED_METHOD_CHANGES_SAGA.isAvoided()
+    /** Versions 1 and 2 classify a step by its body, and miss a service that a record's method reaches statically. */
+    private static boolean isExtractable(SagaShape saga, Defaults defaults) {
+        return defaults == Defaults.V3
                 || saga.steps().stream().noneMatch(each -> each.has(StepShape.Trait.STATIC_SERVICE));
     }
 

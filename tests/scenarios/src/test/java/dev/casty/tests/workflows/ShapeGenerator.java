@@ -1,5 +1,6 @@
 package dev.casty.tests.workflows;
 
+import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.workflows.SagaShape.Change;
 import dev.casty.tests.workflows.StepShape.Trait;
 import dev.casty.tests.workflows.StepShape.Work;
@@ -11,7 +12,7 @@ import java.util.stream.IntStream;
 
 /**
  * Derives a saga class from a seed. The class follows the guide: its steps can be undone up to a point of no return,
- * which it declares unless an undo method always precedes it.
+ * which it declares unless version 1 or 2 infers it from an undo method that always precedes it.
  */
 final class ShapeGenerator {
     private static final List<Work> EFFECTS = List.of(
@@ -45,7 +46,7 @@ final class ShapeGenerator {
         }
         var change = change();
         if (!dice.oneIn(4)) {
-            addPointOfNoReturn(change);
+            addPointOfNoReturn(change, Defaults.V3.orOlder(seed));
         }
         return new SagaShape(seed, List.copyOf(steps), change, dice.oneIn(3), dice.oneIn(3), dice.oneIn(2), false);
     }
@@ -66,8 +67,8 @@ final class ShapeGenerator {
         return new Change(kind, step, dice.oneOf(positions));
     }
 
-    private void addPointOfNoReturn(Change change) {
-        boolean isInferred = steps.stream().anyMatch(each -> alwaysOwesUndo(each, change));
+    private void addPointOfNoReturn(Change change, Defaults defaults) {
+        boolean isInferred = defaults != Defaults.V3 && steps.stream().anyMatch(each -> alwaysOwesUndo(each, change));
         boolean isPast = false;
         for (int i = 0, count = dice.between(1, 3); i < count; i++) {
             if (i > 0 && dice.oneIn(2)) {
