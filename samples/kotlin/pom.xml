@@ -127,6 +127,14 @@
           <name>casty.depth</name>
         </property>
       </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-testkit</artifactId>
+          <version>${casty.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
