@@ -1,0 +1,40 @@
+package dev.casty.tests.money;
+
+import java.util.List;
+
+/**
+ * One run of a program in one form.
+ *
+ * @param run the index in {@link Program#runs}
+ * @param result the outcome with the ending and the balances, which is compared between forms and releases
+ */
+record Trial(Program program, int run, Form form, Outcome outcome, String result, boolean hasHazard, String details) {
+    static Trial observed(Program program, int run, Form form, Observation seen) {
+        var outcome = seen.judge(program.plan());
+        var result = outcome + " " + seen.ending() + " " + seen.balances();
+        var details = List.of(seen.holds(), seen.hazards(), seen.deadLetters()).toString();
+        return new Trial(program, run, form, outcome, result, !seen.hazards().isEmpty(), details);
+    }
+
+    static Trial rejected(Program program, int run, Form form, String error) {
+        var outcome = Outcome.REJECTED_BY_COMPILER;
+        return new Trial(program, run, form, outcome, outcome.name(), false, error);
+    }
+
+    String key() {
+        return program.name() + "/" + run + "/" + form;
+    }
+
+    Faults faults() {
+        return program.runs().get(run);
+    }
+
+    String describe(String problem) {
+        var source = switch (program) {
+            case HandlerProgram handler -> handler + "\n" + HandlerWriter.body(handler);
+            case SagaProgram saga -> new SagaWriter(saga, Form.INLINE).declaration();
+        };
+        return "%s %s: %s\n%s\n%s\n%sReplay with -Dcasty.seed=%d -Dcasty.depth=1\n"
+                .formatted(key(), problem, result, faults(), details, source, program.seed());
+    }
+}
