@@ -1,6 +1,7 @@
 package dev.casty.tests.workflows;
 
 import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.workflows.Run.Decision;
 import dev.casty.tests.workflows.SagaShape.Change;
 import dev.casty.tests.workflows.StepShape.Trait;
@@ -76,12 +77,17 @@ final class Oracle {
         require(step.isIrreversible(), Kind.NEEDLESS_WAIT, "the saga could be undone");
         if (step.work().books()) {
             return Wait.POINT_WITH_UNKNOWN_OUTCOME;
-        } else if ((step.has(Trait.OPAQUE) || saga.isExtracted()) && outcome.hasNone(step)) {
+        } else if (isOpaque(step) && outcome.hasNone(step)) {
             return Wait.POINT_WITH_OPAQUE_CODE;
         }
         require(!outcome.hasNone(step), Kind.NEEDLESS_WAIT, "the accounts know that the step had no effect");
         require(!outcome.hasAll(step), Kind.NEEDLESS_WAIT, "the accounts know that the step is done");
         return Wait.POINT_PARTLY_DONE;
+    }
+
+    /** Version 3 doesn't rely on method bodies, so any attempt that wasn't refused may have had an external effect. */
+    private boolean isOpaque(StepShape step) {
+        return step.has(Trait.OPAQUE) || saga.isExtracted() || Defaults.V3.orOlder(saga.seed()) == Defaults.V3;
     }
 
     private void checkAmounts() throws Violation {
