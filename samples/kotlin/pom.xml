@@ -151,6 +151,9 @@
                   <sourceDirs>
                     <sourceDir>src/test/constructs</sourceDir>
                   </sourceDirs>
+                  <annotationProcessorArgs>
+                    <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
+                  </annotationProcessorArgs>
                 </configuration>
               </execution>
               <execution>
