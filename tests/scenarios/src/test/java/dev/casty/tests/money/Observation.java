@@ -22,22 +22,22 @@ record Observation(
      * have money in transit, but must not have paid twice or refunded what it never took.
      */
     Outcome judge(Map<String, Long> plan) {
-        boolean isAsPlanned = plan.entrySet().stream()
-                .allMatch(each -> isAllowed(balances.getOrDefault(each.getKey(), 0L), each.getValue()));
-        if (isAsPlanned && ending != Ending.UNFINISHED) {
+        boolean isRight = switch (ending) {
+            case COMPLETED -> balances.equals(plan);
+            case UNDONE -> balances.values().stream().allMatch(each -> each == 0);
+            case UNFINISHED -> false;
+        };
+        if (isRight) {
             return Outcome.RIGHT;
         }
-        if (isAsPlanned && !holds.isEmpty()) {
+        if (!holds.isEmpty() && plan.entrySet().stream().allMatch(this::isWithin)) {
             return Outcome.HELD;
         }
         return hazards.isEmpty() && deadLetters.isEmpty() ? Outcome.SILENTLY_WRONG : Outcome.REPORTED;
     }
 
-    private boolean isAllowed(long balance, long planned) {
-        return switch (ending) {
-            case COMPLETED -> balance == planned;
-            case UNDONE -> balance == 0;
-            case UNFINISHED -> Math.min(0, planned) <= balance && balance <= Math.max(0, planned);
-        };
+    private boolean isWithin(Map.Entry<String, Long> planned) {
+        long balance = balances.getOrDefault(planned.getKey(), 0L);
+        return Math.min(0, planned.getValue()) <= balance && balance <= Math.max(0, planned.getValue());
     }
 }

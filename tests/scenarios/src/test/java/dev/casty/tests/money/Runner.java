@@ -68,7 +68,7 @@ final class Runner {
             }
             simulation.advance(CLIENT_BACKOFF);
         }
-        if (reply.isCompletedExceptionally()) {
+        if (reply.isCompletedExceptionally() && !world.hasRefused()) {
             holds.add(reply.exceptionNow().toString());
         }
         return observe();

@@ -88,6 +88,10 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
                         && legs().anyMatch(each -> each.transfer().hasExpiringId()));
     }
 
+    boolean lacksUndo() {
+        return steps.stream().limit(steps.size() - 1).anyMatch(each -> each.kind() == Kind.WITHOUT_UNDO);
+    }
+
     boolean awaits() {
         return steps.stream().anyMatch(each -> each.kind() == Kind.AWAIT);
     }

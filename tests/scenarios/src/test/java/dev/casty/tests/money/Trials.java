@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Compiles programs in batches, and runs each in every form. */
 final class Trials {
-    private static final int BATCH_SIZE = 100;
+    private static final int BATCH_SIZE = 50;
 
     private final Defaults defaults;
     private final Path scratch;
@@ -45,9 +45,12 @@ final class Trials {
 
     static List<Trial> run(List<Program> programs, Defaults defaults, Path scratch) throws Exception {
         var all = new Trials(defaults, scratch);
-        for (int i = 0; i < programs.size(); i += BATCH_SIZE) {
+        // A batch with a rejected class is compiled twice, so the likely rejections share the last batches.
+        var sorted = new ArrayList<>(programs);
+        sorted.sort(Comparator.comparing(each -> each instanceof SagaProgram saga && saga.lacksUndo()));
+        for (int i = 0; i < sorted.size(); i += BATCH_SIZE) {
             for (var form : Form.values()) {
-                all.runBatch(programs.subList(i, Math.min(i + BATCH_SIZE, programs.size())), form);
+                all.runBatch(sorted.subList(i, Math.min(i + BATCH_SIZE, sorted.size())), form);
             }
         }
         return all.trials;
