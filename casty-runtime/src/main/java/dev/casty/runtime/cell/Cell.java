@@ -7,8 +7,11 @@ import dev.casty.inspect.Phase;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.AskWait;
+import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
@@ -32,6 +35,7 @@ import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -322,6 +326,25 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return !isMarked(Marks.IN_HOOK) && element() instanceof Input input ? input : Input.SENT;
     }
 
+    // ---- messages that leave before the commit
+
+    @Override
+    public @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
+        var previous = currentWait();
+        try {
+            // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
+            beforeBlocking();
+
+            var wait = new AskWait(this, ask, false);
+            beginWait(wait);
+            LocalDeadlockDetector.checkBeforeSending(wait);
+            return ReadOnlyRule.ask(this, ask);
+        } finally {
+            endWait(previous);
+            afterBlocking();
+        }
+    }
+
     @Override
     public @Nullable OriginMark receivedMark() {
         var element = OriginMark.isInUse() ? element() : null;
@@ -344,7 +367,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
                 && hasDurableState()
                 && CellEffects.of(this).saga().takesRequest(request, ask);
         if (!isOfStep && request.id() != null) {
-            request.setAge(ageOf(OnceAsks.Request.of(request)));
+            request.setAge(ReadOnlyRule.enforcedAge(this, request.receiver(), ageOf(OnceAsks.Request.of(request))));
         }
     }
 
@@ -354,12 +377,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     private long ageOf(OnceAsks.Request request) {
-        if (!Policy.isStrict(type())) {
-            return 0;
-        } else if (hasDurableState()) {
+        if (Policy.isStrict(type()) && hasDurableState()) {
             return turn().onceAsks().add(request);
         }
-        var key = List.of(input().effectId(), request.receiver(), request.id());
+        var key = List.of(path(), OnceAsks.scopeOf(input()), request.receiver(), request.id());
         return environment().effects().requestAges().of(key, request.hasHadNoEffect(), wallMillis());
     }
 

@@ -20,6 +20,7 @@ import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.timer.Timers;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.Turn;
@@ -218,7 +219,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         Objects.requireNonNull(failed, "failed");
         var continuation = new Continuation<R, T>(cell, done, failed);
         var mark = OriginMark.isInUse() ? ReadOnlyRule.restrictionOf(cell) : null;
-        continuation.mark = mark == null ? null : mark.passedTo(cell.path());
+        continuation.mark = mark == null ? null : mark.passedOn();
         if (cell.isReplaceable()) {
             track(continuation, stage);
         }
@@ -237,8 +238,11 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         var persistence = cold.persistence;
         if (persistence != null) {
             continuation.creator = persistence.staleInstanceGuard().running(cell.instance());
-            // No rollback takes back an ask that a blocking one has sent.
-            if (!FutureAsk.isSourceOf(stage)
+            // No rollback takes back an ask that a blocking one has sent, but a retry would register its callbacks
+            // again.
+            if (Policy.isStrict(cell.type()) && cell.input().way().isRetried()) {
+                cell.onRollback(Turn.Target.OTHER, continuation::cancel);
+            } else if (!FutureAsk.isSourceOf(stage)
                     || FutureAsk.isHeldFor(stage)
                     || !persistence.effects().hasReleasedEarly()) {
                 cell.onRollback(Turn.Target.OTHER, continuation.cancellation(stage));

@@ -97,6 +97,10 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         return () -> isCanceled = !isHeld || FutureAsk.isHeldFor(stage);
     }
 
+    void cancel() {
+        isCanceled = true;
+    }
+
     boolean isCanceled() {
         return isCanceled;
     }

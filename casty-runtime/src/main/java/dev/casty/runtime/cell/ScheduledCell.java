@@ -4,11 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.actor.ask.AskWait;
-import dev.casty.runtime.actor.ask.BlockingAsk;
-import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RequestAttempt;
-import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MessageWait;
@@ -19,9 +15,7 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.Admission;
-import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.Sending;
-import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.CellStats;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -53,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
  * before it checks the cell's state, while the cell publishes its state before it checks for messages.
  */
-abstract class ScheduledCell extends NamedCell implements SendingActor, Task {
+abstract class ScheduledCell extends NamedCell implements Task {
     private static final VarHandle SUSPENDED;
     private static final VarHandle SYSTEM_MAIL;
     private static final VarHandle STATE;
@@ -542,23 +536,6 @@ abstract class ScheduledCell extends NamedCell implements SendingActor, Task {
     }
 
     // ---- waiting for other actors
-
-    @Override
-    public final @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
-        var previous = currentWait();
-        try {
-            // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
-            beforeBlocking();
-
-            var wait = new AskWait(this, ask, false);
-            beginWait(wait);
-            LocalDeadlockDetector.checkBeforeSending(wait);
-            return ReadOnlyRule.ask(this, ask);
-        } finally {
-            endWait(previous);
-            afterBlocking();
-        }
-    }
 
     @Override
     public final @Nullable WaitEdge beginWait(MessageWait wait) {

@@ -53,9 +53,9 @@ public final class DeferredEffects {
         return queue.hasCurrent(any -> true);
     }
 
-    /** Whether one of those is a send or an ask. */
-    public boolean hasHeldMessages() {
-        return queue.hasCurrent(DeferredEffect::mayReleaseEarly);
+    /** Whether one of those is a send or an ask to a durable actor. */
+    public boolean reachDurableActor() {
+        return queue.hasCurrent(DeferredEffect::reachesDurableActor);
     }
 
     public void hold(DeferredEffect effect) {
@@ -100,7 +100,7 @@ public final class DeferredEffects {
         crossThread.setBlocked(isChanged);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
-        hasReleasedEarly |= hasHeldMessages();
+        hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
     }
 

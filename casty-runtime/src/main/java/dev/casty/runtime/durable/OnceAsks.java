@@ -67,7 +67,7 @@ public final class OnceAsks {
     }
 
     /** Returns a name that all attempts of a message share. */
-    static String scopeOf(Input input) {
+    public static String scopeOf(Input input) {
         return input.way() == Way.ONCE
                 ? "once " + input.requestId().orElse("")
                 : input.deliveryId().orElseGet(input::effectId);

@@ -5,7 +5,9 @@ import dev.casty.codec.Surroundings;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -166,6 +168,11 @@ public class TurnsModelTest {
         @Override
         public void enqueueReply(Envelope element) {
             enqueue(element);
+        }
+
+        @Override
+        public Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
+            throw new AssertionError("it asks no actor");
         }
 
         @Override

@@ -136,7 +136,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
             return;
         }
         var failure = hasCallerGivenUp() ? null : failure();
-        var violation = failure == null ? null : violationIn(failure, mark.turn());
+        var violation = violationIn(failure, mark.turn());
         if (violation != null) {
             mark.turn().reject(violation);
         }
@@ -145,8 +145,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         }
     }
 
-    /** Returns why the failure of this read-only ask fails its turn too, or null. */
-    protected @Nullable String violationIn(AskException failure, RepeatableTurn turn) {
+    /** Returns why the outcome of this marked ask fails its turn, or null. */
+    protected @Nullable String violationIn(@Nullable AskException failure, RepeatableTurn turn) {
         return OutcomeCodec.decodeViolation(failure);
     }
 

@@ -4,6 +4,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
+import dev.casty.NoReplyException;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
@@ -33,6 +34,9 @@ public final class OutcomeCodec {
     private static final String REFUSED = "the actor refused the message: ";
 
     private static final String REJECTED_CHANGE = "a retry could repeat a change: ";
+
+    /** Begins the reason with which a receiver rejects a retry whose id it may have forgotten. */
+    public static final String FORGOTTEN_ID = "an earlier attempt may have been handled, and its id may have ";
 
     /** Follows the name of a saga that has no state. */
     public static final String NOT_STARTED = " has not been started, or has been deleted after its end";
@@ -107,8 +111,13 @@ public final class OutcomeCodec {
 
     /** Returns the violation that a failure stands for, or null. */
     public static @Nullable String decodeViolation(@Nullable Throwable failure) {
-        var text = failure instanceof ActorFailedException ? String.valueOf(failure.getMessage()) : "";
-        return text.startsWith(REJECTED_CHANGE) ? text.substring(REJECTED_CHANGE.length()) : null;
+        var text = failure == null ? "" : String.valueOf(failure.getMessage());
+        if (failure instanceof NoReplyException && text.contains(FORGOTTEN_ID)) {
+            return text;
+        }
+        return failure instanceof ActorFailedException && text.startsWith(REJECTED_CHANGE)
+                ? text.substring(REJECTED_CHANGE.length())
+                : null;
     }
 
     // ---- stored reasons

@@ -59,6 +59,11 @@ public interface DeferredEffect {
         return false;
     }
 
+    /** Whether the effect is a send or an ask that may change a durable actor. */
+    default boolean reachesDurableActor() {
+        return false;
+    }
+
     /** Returns the effect to release in this one's place if that happens before the commit. */
     default DeferredEffect early() {
         return this;

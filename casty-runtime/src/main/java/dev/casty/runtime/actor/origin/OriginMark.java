@@ -58,9 +58,14 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
         return isStrict && !turn.hasSucceeded();
     }
 
-    /** Returns the mark for a message from this one's handler, or null. The turn can't wait for a message to its own actor. */
-    public @Nullable OriginMark passedTo(String receiver) {
-        return hops >= MAX_HOPS ? null : new OriginMark(turn, isStrict && !receiver.equals(turn.path), hops + 1);
+    /** Returns the mark for a message from this one's handler, or null. */
+    public @Nullable OriginMark passedOn() {
+        return hops >= MAX_HOPS ? null : new OriginMark(turn, isStrict, hops + 1);
+    }
+
+    /** Whether an actor is the turn's own, which handles a message only when the turn has ended. */
+    public boolean isFrom(String path) {
+        return path.equals(turn.path);
     }
 
     /** Returns the headers of a message to another node, with this mark. */

@@ -1,12 +1,14 @@
 package dev.casty.runtime.actor.send;
 
 import dev.casty.AskException;
+import dev.casty.NoReplyException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.AskEnvironment;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.event.EventBus;
-import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
@@ -40,15 +42,26 @@ final class AwaitedSend extends Ask {
     protected void onOutcome(@Nullable Listener listener) {
         var reason = failureReason();
         var failure = reason == null ? null : reason.toException();
-        if (failure != null && (!failure.mayHaveBeenProcessed() || OutcomeCodec.decodeRefusal(failure) != null)) {
+        if (failure != null
+                && !(failure instanceof NoReplyException
+                        || failure instanceof UnhandledMessageException
+                        || failure.getCause() instanceof CodecException)) {
             asked().deadLetter(message(), String.valueOf(failure.getMessage()));
         }
     }
 
+    /** A receiver that asks the waiting sender times out, and must not be taken for one that only reads. */
     @Override
-    protected @Nullable String violationIn(AskException failure, RepeatableTurn turn) {
-        return RetryingRequest.isTemporary(failure)
-                ? turn + " can't confirm that its message to " + asked().path() + " only reads: " + failure.getMessage()
-                : super.violationIn(failure, turn);
+    protected @Nullable String violationIn(@Nullable AskException failure, RepeatableTurn turn) {
+        boolean isUnconfirmed = system.clock().nanoTime() - deadline >= 0
+                || failure != null
+                        && (RetryingRequest.isTemporary(failure) || failure.getCause() instanceof AskException);
+        return isUnconfirmed ? unconfirmed(turn) : super.violationIn(failure, turn);
+    }
+
+    static String unconfirmed(RepeatableTurn turn) {
+        return turn
+                + " can't confirm that a message which it has sent before an ask only reads. Send that after the last"
+                + " ask";
     }
 }

@@ -32,6 +32,9 @@ public final class ReadOnlyRule {
             "Use ctx.deliverTo(...) or ctx.call(...), or else once(id) with an id for each request";
 
     private static final Hazard REPEATED_CHANGE = new Hazard(FIX + ". Version 3 of the defaults rejects such a change");
+    private static final Hazard LATE_RETRY = new Hazard(
+            "Check that actor, and use ctx.deliverTo(...) or ctx.call(...). Version 3 of the defaults rejects such a"
+                    + " retry");
     private static final Hazard RELAYED_REQUEST =
             new Hazard("Make the request in that handler itself, or use ctx.call(...)");
     private static final Hazard OLDER_NODE = new Hazard("Upgrade that node, or check that the message only reads");
@@ -102,17 +105,19 @@ public final class ReadOnlyRule {
     /** The mark of a {@code once} request stays with its caller, and only concerns the callbacks of its future. */
     private static Object passOn(
             AskEnvironment system, @Nullable OriginMark origin, ActorEndpoint receiver, Object element) {
-        var mark = origin == null || isExempt(element) ? null : origin.passedTo(receiver.path());
+        var mark = origin == null || isExempt(element) ? null : origin.passedOn();
         if (mark == null) {
             return element;
         } else if (element instanceof Ask ask) {
             if (receiver instanceof RetryingRequest && mark.hops() > 1) {
                 reportRelayedRequest(system, mark);
             }
-            ask.mark(mark, system.clock());
+            ask.mark(
+                    mark.isFrom(receiver.path()) ? new OriginMark(mark.turn(), false, mark.hops()) : mark,
+                    system.clock());
             return ask;
         }
-        return mark.isEnforced() && receiver.isDurable()
+        return mark.isEnforced() && receiver.isDurable() && !mark.isFrom(receiver.path())
                 ? new AwaitedSend(element, receiver, system, mark)
                 : ObservedMessage.marked(element, receiver, mark, system.clock());
     }
@@ -153,13 +158,34 @@ public final class ReadOnlyRule {
                     answers.await();
                 }
             } catch (AskException e) {
-                turn.reject(turn
-                        + " has sent a message before its commit that no durable actor has answered within the"
-                        + " ask timeout. Send it after the handler's last ask, or use ctx.deliverTo(...)");
+                turn.reject(AwaitedSend.unconfirmed(turn));
             }
         } while (succeeds && turn.violation() == null && !turn.tryToSucceed());
         var violation = turn.violation();
-        return violation == null ? null : OutcomeCodec.encodeViolation(violation);
+        if (violation == null) {
+            return null;
+        }
+        system.eventBus().hazards().report(turn.actorClass(), REPEATED_CHANGE, () -> violation);
+        return OutcomeCodec.encodeViolation(violation + ". " + FIX);
+    }
+
+    /** Returns the age with which to repeat a {@code once} request. Older defaults only report one beyond the retention. */
+    public static long enforcedAge(SendingActor sender, ActorEndpoint receiver, long ageMillis) {
+        if (Policy.isStrict(sender.actorType())) {
+            return ageMillis;
+        }
+        var type = receiver.knownType();
+        if (type != null && ageMillis >= type.requestRetention().toMillis()) {
+            sender.environment()
+                    .eventBus()
+                    .hazards()
+                    .report(
+                            sender.actorType().actorClass(),
+                            LATE_RETRY,
+                            () -> attemptOf(sender) + " repeats a once request after " + receiver.path()
+                                    + " has forgotten its id");
+        }
+        return 0;
     }
 
     // ---- receivers
@@ -173,19 +199,19 @@ public final class ReadOnlyRule {
     public static @Nullable AskException changed(SendingActor receiver, OriginMark mark, String changed) {
         var occurrence = mark.turn() + " may be repeated, and changes " + changed + " before its own commit";
         receiver.environment().eventBus().hazards().report(mark.turn().actorClass(), REPEATED_CHANGE, () -> occurrence);
-        var violation = occurrence + ". " + FIX;
-        return mark.isStrict() && mark.turn().reject(violation) ? OutcomeCodec.encodeViolation(violation) : null;
+        return mark.isStrict() && mark.turn().reject(occurrence) ? OutcomeCodec.encodeViolation(occurrence) : null;
     }
 
     /** Throws if the handler of a read-only message must not commit its transaction. */
     public static void beforeTransactionCommits(boolean hasId) {
-        if (Runner.currentTask() instanceof SendingActor actor && restrictionOf(actor) instanceof OriginMark mark) {
-            if (hasId) {
-                reportRelayedRequest(actor.environment(), mark);
-            } else if (changed(actor, mark, "actors in a transaction of " + actor.path())
-                    instanceof AskException rejection) {
-                throw new IllegalStateException("the transaction was aborted, because " + rejection.getMessage());
-            }
+        if (!(Runner.currentTask() instanceof SendingActor actor)) {
+            return;
+        }
+        var mark = restrictionOf(actor);
+        if (mark != null && hasId) {
+            reportRelayedRequest(actor.environment(), mark);
+        } else if (mark != null && changed(actor, mark, "actors in a transaction of " + actor.path()) != null) {
+            throw new IllegalStateException("the transaction was aborted, because " + mark.turn() + " may repeat it");
         }
     }
 

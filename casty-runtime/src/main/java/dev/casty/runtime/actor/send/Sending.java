@@ -172,6 +172,11 @@ public final class Sending {
         }
 
         @Override
+        public boolean reachesDurableActor() {
+            return receiver.isDurable() || receiver instanceof RetryingRequest;
+        }
+
+        @Override
         public DeferredEffect early() {
             return DeferredEffect.of(
                     () -> new HeldSend(receiver, ReadOnlyRule.beforeEarlyRelease(receiver, element)).releaseOrRefuse(),

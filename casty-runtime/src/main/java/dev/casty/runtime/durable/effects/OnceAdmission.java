@@ -5,6 +5,7 @@ import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.effects.context.Activation;
@@ -71,12 +72,11 @@ final class OnceAdmission {
         if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {
             receiver.replyWithNone(
                     request,
-                    "an earlier attempt may have been handled, and its id may have been evicted since;"
-                            + " increase the count of @RequestRetention");
+                    OutcomeCodec.FORGOTTEN_ID + "been evicted since;" + " increase the count of @RequestRetention");
         } else if (known == null && isId && expiry.mayHaveExpired(request.tag, request.ask)) {
             receiver.replyWithNone(
                     request,
-                    "an earlier attempt may have been handled, and its id may have expired since; make the time of"
+                    OutcomeCodec.FORGOTTEN_ID + "expired since; make the time of"
                             + " @RequestRetention longer than the ask's timeout and the retries of the asking handler");
         } else if (known == null && isId && expiry.isFullOfIds()) {
             receiver.rejectAsFull(

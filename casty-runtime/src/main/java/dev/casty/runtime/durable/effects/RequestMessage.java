@@ -253,7 +253,7 @@ public final class RequestMessage extends ReceivedEffect {
             if (ask.origin() != null
                     && reply.state() == StoredReply.State.DONE
                     && !activation.turn.hasChanges()
-                    && !activation.persistence.effects().hasHeld()) {
+                    && !activation.persistence.effects().reachDurableActor()) {
                 reply = reply.withReason(StoredReply.UNCHANGED.reason());
             }
             stored = new Request(key, number, 0, expiryMillis, fingerprint(), reply);

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -40,9 +39,9 @@ final class StateAudit {
 
     private final Hazards hazards;
     private final Class<?> actorClass;
-    private final Map<Object, Use> collections = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Use> collections = new IdentityHashMap<>();
     private final Set<Object> elements = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Map<Object, String> viewedElements = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, String> viewedElements = new IdentityHashMap<>();
     private int bytes;
 
     /** Records share lists that never change, and fields that are refilled in place remain shared after recovery. */

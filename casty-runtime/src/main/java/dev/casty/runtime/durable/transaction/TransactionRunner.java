@@ -1,9 +1,11 @@
 package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.dispatch.Runner;
@@ -91,7 +93,10 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             return !id.isEmpty()
                             && Runner.currentTask() instanceof SendingActor actor
                             && actor.input().way().isRetried()
-                    ? actor.beforeTransaction(id, () -> outcome == Outcome.ABORTED || outcome == Outcome.REFUSED)
+                    ? ReadOnlyRule.enforcedAge(
+                            actor,
+                            (ActorEndpoint) participants.getFirst().target(),
+                            actor.beforeTransaction(id, () -> outcome == Outcome.ABORTED || outcome == Outcome.REFUSED))
                     : 0;
         }
 

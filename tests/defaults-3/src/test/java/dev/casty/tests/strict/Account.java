@@ -24,6 +24,8 @@ final class Account {
 
     record Close() {}
 
+    record Collect() {}
+
     record GetBalance() {}
 
     private final String owner;
@@ -49,7 +51,8 @@ final class Account {
     }
 
     @On
-    boolean tryChange(TryChange change) {
+    boolean tryChange(TryChange change, AccountContext ctx) {
+        ClerkRef.of(ctx, "log").send(new Clerk.Run());
         boolean isCovered = euros + change.euros() >= 0;
         euros += isCovered ? change.euros() : 0;
         return isCovered;
@@ -68,6 +71,11 @@ final class Account {
     @On
     void close(Close order, AccountContext ctx) {
         ctx.deleteState();
+    }
+
+    @On
+    void collect(Collect notice, AccountContext ctx) {
+        euros += EmployerRef.of(ctx, "shop").ask(new Employer.GetPaid()) + 1;
     }
 
     @On

@@ -55,7 +55,7 @@ record Deployment(
     long gainOf(String owner) {
         var account = AccountRef.of(system(), owner);
         account.send(new Account.GetBalance());
-        return account.ask(new Account.GetBalance()) - 1_000;
+        return account.ask(new Account.GetBalance(), Duration.ofMinutes(1)) - 1_000;
     }
 
     /** Returns the hazards that any node reports. */

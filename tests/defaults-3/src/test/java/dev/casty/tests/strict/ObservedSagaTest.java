@@ -68,6 +68,7 @@ class ObservedSagaTest {
 
             assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
             assertThat(payers).extracting(on::gainOf).containsOnly(0L);
+            assertThat(on.hazards()).contains("keeps a part of the undo");
         });
     }
 
@@ -199,6 +200,25 @@ class ObservedSagaTest {
 
             assertThat(run(on).reason()).startsWith(SagaStatus.NEEDS_OPERATOR).contains("may have completed");
             assertThat(sale(on).ask(Resolve.skip("finish")).phase()).isEqualTo(Phase.COMPLETED);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoThatMayAlsoReverseADiscardedCallWaitsForAnOperator(boolean sends) {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                change(ctx, "ada", id, -1);
+                ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
+                on.script().mail();
+            };
+            on.script().undo = sends
+                    ? (ctx, id) -> AccountRef.of(ctx, "ada").send(new Change(51))
+                    : (ctx, id) -> change(ctx, "ada", id, 51);
+
+            assertThat(run(on).needsOperator()).isTrue();
+            assertThat(on.gainOf("ada")).isEqualTo(-1);
         });
     }
 }

@@ -29,6 +29,7 @@ class RepeatableTurnTest {
         REMINDER,
         DELETION,
         FORWARDED,
+        ASKED_BACK,
         HELPER_ASKS,
         HELPER_SENDS
     }
@@ -51,6 +52,10 @@ class RepeatableTurnTest {
                 throw new IllegalStateException("fails later");
             }
             case REMINDER -> ada.ask(new Account.Promise(100));
+            case ASKED_BACK -> {
+                ada.send(new Account.Collect());
+                AccountRef.of(ctx, "bob").ask(new GetBalance());
+            }
             case DELETION -> ada.ask(new Account.Close());
             case FORWARDED -> AccountRef.of(ctx, "bob").ask(new Account.Forward("ada", 100));
             case HELPER_ASKS, HELPER_SENDS -> {
@@ -70,7 +75,7 @@ class RepeatableTurnTest {
     }
 
     private static void assertPaid(Deployment on, long paid, long received) {
-        assertThat(EmployerRef.of(on.system(), "shop").ask(new Employer.GetPaid()))
+        assertThat(EmployerRef.of(on.system(), "shop").ask(new Employer.GetPaid(), ofMinutes(1)))
                 .as("paid")
                 .isEqualTo(paid);
         assertThat(on.gainOf("ada")).as("received").isEqualTo(received);
@@ -92,6 +97,7 @@ class RepeatableTurnTest {
         Deployment.everywhere(on -> {
             on.script().wage = ctx -> pay(how, ctx, on.script());
             approve(on, Way.DELIVERY);
+            on.advance(ofSeconds(1));
 
             assertPaid(on, 0, 0);
             assertThat(on.hazards()).contains("Employer", "PayWage", "ctx.deliverTo");
@@ -196,7 +202,7 @@ class RepeatableTurnTest {
     void aRetryBeyondTheRetentionIsStuck(Way way) {
         Deployment.alone(on -> {
             on.script().isMailDown = true;
-            on.script().wage = RepeatableTurnTest::payOnce;
+            on.script().wage = ctx -> ignoringFailure(() -> payOnce(ctx));
             on.script().errand = ctx -> {
                 AccountRef.of(ctx, "ada").once("wage").ask(new Change(100));
                 on.script().mail();
@@ -282,6 +288,25 @@ class RepeatableTurnTest {
             on.crash().run();
 
             assertPaid(on, 0, 100);
+        });
+    }
+
+    @Test
+    void onlyTheSuccessfulAttemptGetsItsCallbacksAndTheMessagesThatComeBack() {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().errand = ctx -> EmployerRef.of(ctx, "shop").send(new Employer.Book());
+            on.script().wage = ctx -> {
+                ctx.pipeToSelf(
+                        AccountRef.of(ctx, "ada").once("wage").askAsync(new Change(100)),
+                        (self, done) -> self.send(new Employer.Book()),
+                        (self, failure) -> {});
+                ClerkRef.of(ctx, "cy").ask(new Clerk.Run());
+            };
+            approve(on, Way.DELIVERY);
+            endOutage(on);
+
+            assertPaid(on, 102, 100);
         });
     }
 }

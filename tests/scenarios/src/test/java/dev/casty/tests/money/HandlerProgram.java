@@ -44,7 +44,7 @@ record HandlerProgram(long seed, Client.Trigger trigger, Habit habit, Transfer t
         var transfer = switch (Math.floorMod(position, 4)) {
             case 0 -> new Dice(seed).oneIn(2) ? Transfer.DELIVERY : Transfer.CALL;
             case 1 -> Transfer.ASK;
-            case 2 -> Transfer.ONCE_ASK;
+            case 2 -> seed % 3 == 0 ? Transfer.ONCE_WITH_FALLBACK : Transfer.ONCE_ASK;
             default -> INDIRECT.get(Math.floorMod(position, INDIRECT.size()));
         };
         return new HandlerProgram(

@@ -6,6 +6,9 @@ enum Transfer {
     CALL("ctx.call($account, $change);"),
     ONCE_ASK("$account.once($id).ask($change);"),
     ONCE_TRANSACTION("ctx.system().transaction($account).once($id).run(tx -> $account.within(tx).ask($change));"),
+    /** Takes an expired id for a failed payment. */
+    ONCE_WITH_FALLBACK("try { $account.once($id).ask($change); } catch (NoReplyException e) {"
+            + " ctx.deliverTo($account).send($change); }"),
     ASK("$account.ask($change);"),
     CAUGHT_ASK("try { $account.ask($change); } catch (RuntimeException ignored) {}"),
     SEND_BEFORE_READ("$account.send($change);\n$account.ask(new Account.GetBalance());"),
@@ -38,7 +41,7 @@ enum Transfer {
     }
 
     boolean hasExpiringId() {
-        return this == ONCE_ASK || this == ONCE_TRANSACTION;
+        return this == ONCE_ASK || this == ONCE_TRANSACTION || this == ONCE_WITH_FALLBACK;
     }
 
     boolean isExternal() {

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Remembers when the deliveries of non-durable actors first made their {@code once} requests, which a durable actor stores in its
- * state. A failing delivery renews its entry with each attempt. Thread-safe.
+ * Remembers when retried handlers first made their {@code once} requests, for actors that aren't durable or have older defaults. Others
+ * store that in their state. A failing handler renews its entry with each attempt. Thread-safe.
  */
 public final class RequestAges {
     private static final int MAX_REQUESTS = 10_000;

@@ -7,6 +7,7 @@ import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.effects.context.Activation;
@@ -54,7 +55,7 @@ final class StepRequests {
                 request.id() == null
                         ? new OnceAsks.Request(request.path(), NUMBERED, request.hasHadNoEffect(), () -> false)
                         : OnceAsks.Request.of(request));
-        request.setAge(Policy.isStrict(activation.type()) ? ageMillis : 0);
+        request.setAge(ReadOnlyRule.enforcedAge(activation.turn.actor(), request.receiver(), ageMillis));
         request.mark(new OriginMark(activation.turn.repeatable(), false, 0));
         asked.put(request.path(), request);
     }
@@ -99,6 +100,15 @@ final class StepRequests {
         return notes.all().isEmpty();
     }
 
+    /** Returns the paths of the actors that the step may have changed. */
+    List<String> receivers() {
+        return notes.all().stream()
+                .filter(Note::mayHaveEffect)
+                .map(Note::receiver)
+                .distinct()
+                .toList();
+    }
+
     boolean hasDoubtfulCall(String receiver) {
         return notes.all().contains(new Note(receiver, "", Note.NO_EFFECT));
     }
@@ -106,18 +116,18 @@ final class StepRequests {
     /** Returns how often each actor has been changed, without those that haven't. Only this attempt's receivers can be asked. */
     Map<String, Integer> changes(boolean mayFence) {
         var changes = new LinkedHashMap<String, Integer>();
-        notes.all().stream()
-                .filter(Note::mayHaveEffect)
-                .forEach(each -> changes.computeIfAbsent(each.receiver(), path -> {
-                    var request = asked.get(path);
-                    try {
-                        return request == null || !mayFence && !request.hasSucceeded()
+        for (var path : receivers()) {
+            var request = asked.get(path);
+            try {
+                changes.put(
+                        path,
+                        request == null || !mayFence && !request.hasSucceeded()
                                 ? UNKNOWN
-                                : changesOf(request.receiver());
-                    } catch (AskException e) {
-                        return UNKNOWN;
-                    }
-                }));
+                                : changesOf(request.receiver()));
+            } catch (AskException e) {
+                changes.put(path, UNKNOWN);
+            }
+        }
         changes.values().removeIf(count -> count == 0);
         return changes;
     }

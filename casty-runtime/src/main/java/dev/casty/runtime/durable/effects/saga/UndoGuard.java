@@ -11,8 +11,10 @@ import dev.casty.spi.SagaStep;
 import dev.casty.spi.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +30,18 @@ final class UndoGuard {
     private final boolean waitsInDoubt;
 
     private final Map<String, Integer> messageCounts = new HashMap<>();
+    private final Set<String> unchanged = new HashSet<>();
+    private boolean hasHeld;
 
     /** The calls and deliveries, which are decided when all of the method's messages are known. */
-    private final List<Runnable> undecided = new ArrayList<>();
+    private final List<Message> undecided = new ArrayList<>();
 
     /** Outlasts the method's own {@code catch}. */
     private @Nullable RuntimeException failure;
 
     private String obstacle = "";
+
+    private record Message(GeneratedRef to, Object content, Runnable send) {}
 
     UndoGuard(Activation activation, SagaDeadLetters deadLetters, SagaStep step, Effect effect) {
         this.activation = activation;
@@ -61,23 +67,38 @@ final class UndoGuard {
             deadLetters.keepUnsent(to, message);
         } else if (isUncommitted() && (step.maySendTo(to.getClass()) || waitsInDoubt && !requests.isEmpty())) {
             messageCounts.merge(to.path(), 1, Integer::sum);
-            undecided.add(() -> decide(to, message, send));
+            undecided.add(new Message(to, message, send));
         } else {
             reportIfDoubtful(to.path());
             send.run();
         }
     }
 
-    private void decide(GeneratedRef to, Object message, Runnable send) {
-        boolean mayReverseCall = step.hasKnownReceivers() || requests.hasDoubtfulCall(to.path());
-        if (mayReverseCall
-                || messageCounts.getOrDefault(to.path(), 0) > 1
-                || requests.changesOf((ActorEndpoint) to.target()) != 1) {
-            deadLetters.keepUnsent(to, message);
-        } else {
-            reportIfDoubtful(to.path()); // the step may have failed between its request and a call
-            send.run();
+    private boolean matchesChange(Message message) {
+        var path = message.to.path();
+        return !step.hasKnownReceivers()
+                && !requests.hasDoubtfulCall(path)
+                && messageCounts.getOrDefault(path, 0) == 1
+                && changesOf((ActorEndpoint) message.to.target()) == 1;
+    }
+
+    private int changesOf(ActorEndpoint receiver) {
+        int changes = requests.changesOf(receiver);
+        if (changes == 0) {
+            unchanged.add(receiver.path());
         }
+        return changes;
+    }
+
+    private void hold(GeneratedRef to, Object message) {
+        deadLetters.keepUnsent(to, message);
+        hasHeld = true;
+    }
+
+    private IllegalStateException stop(String reason) {
+        obstacle =
+                "can't be undone safely, because its undo method " + reason + ". Reverse its work by hand, and skip it";
+        return new IllegalStateException(step.name() + " " + obstacle);
     }
 
     /** Decides about a {@code once} request. One without a reply can become a dead letter, and any other stops the method. */
@@ -88,7 +109,7 @@ final class UndoGuard {
             return;
         }
         try {
-            int changes = requests.changesOf(request.receiver());
+            int changes = changesOf(request.receiver());
             var type = request.receiver().knownType();
             if (changes == 0
                     && type != null
@@ -96,15 +117,11 @@ final class UndoGuard {
                                     .replyOf(type.messages()
                                             .indexOf(ask.message().getClass()))
                             == void.class) {
-                deadLetters.keepUnsent(GeneratedRef.of(type.ref((Target) request.receiver())), ask.message());
+                hold(GeneratedRef.of(type.ref((Target) request.receiver())), ask.message());
                 ask.complete(null);
-            } else if (changes != 1 || count > 1) {
-                obstacle = "can't be undone safely, because its undo method asks " + request.path()
-                        + (changes == 0
-                                ? ", which the step hasn't changed"
-                                : ", which the step may have changed only in part")
-                        + ". Reverse its work by hand, and skip it";
-                throw new IllegalStateException(step.name() + " " + obstacle);
+            } else if (changes != 1 || count > 1 || requests.hasDoubtfulCall(request.path())) {
+                throw stop("asks " + request.path() + ", which the step "
+                        + (changes == 0 ? "hasn't changed" : "may have changed only in part"));
             }
         } catch (RuntimeException e) {
             failure = e;
@@ -117,10 +134,31 @@ final class UndoGuard {
         if (failure != null) {
             throw failure;
         }
-        if (activation.persistence.effects().hasHeldMessages()) {
+        if (activation.persistence.effects().reachDurableActor()) {
+            if (waitsInDoubt && effect == Effect.UNCERTAIN) {
+                throw stop("sends a message that can't be matched with a change");
+            }
             reportIfDoubtful("the receiver of a plain send");
         }
-        undecided.forEach(Runnable::run);
+        var matching = undecided.stream().filter(this::matchesChange).toList();
+        // Older defaults hold all messages or none, because half of an undo may be worse than none.
+        boolean maySend = waitsInDoubt || matching.size() == undecided.size();
+        for (var each : undecided) {
+            if (maySend && matching.contains(each)) {
+                reportIfDoubtful(each.to.path()); // the step may have failed between its request and a call
+                each.send.run();
+            } else if (waitsInDoubt && changesOf((ActorEndpoint) each.to.target()) != 0) {
+                throw stop("addresses " + each.to.path() + ", which the step may have changed only in part");
+            } else {
+                hold(each.to, each.content);
+            }
+        }
+        if (hasHeld && !unchanged.containsAll(requests.receivers())) {
+            SagaHazard.HELD_UNDO.report(
+                    activation,
+                    "keeps a part of the undo of " + step.name()
+                            + " as a dead letter, although that step has made requests");
+        }
     }
 
     private void reportIfDoubtful(String receiver) {
