@@ -1,6 +1,5 @@
 package dev.casty.lint;
 
-import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
@@ -27,7 +26,7 @@ final class ActorFields {
     ActorFields(ClassIndex index, TreePath actor) {
         this.index = index;
         owners = Syntax.ancestors(actor)
-                .filter(each -> each.getLeaf() instanceof ClassTree && ActorClasses.isActor(index.trees(), each))
+                .filter(each -> ActorClasses.isActor(index.trees(), each))
                 .flatMap(each -> index.element(each).stream())
                 .map(Element::asType)
                 .toList();

@@ -85,6 +85,12 @@ final class ClassIndex {
         return type(path).filter(each -> Names.is(each, name)).isPresent();
     }
 
+    /** Returns whether the tree declares a method with one of Casty's annotations, given by its simple name. */
+    boolean isMethodWith(TreePath path, String annotation) {
+        return path.getLeaf() instanceof MethodTree
+                && element(path).stream().anyMatch(each -> Names.hasAny(each, List.of(annotation)));
+    }
+
     /** Returns whether a tree refers to a member of the named class or of a subtype. */
     boolean isMemberOf(TreePath path, String type) {
         return element(path).filter(each -> Names.isMemberOf(each, type)).isPresent();

@@ -26,10 +26,7 @@ record Handler(TreePath method, TreePath parameter, TypeMirror message) {
 
     /** Returns the handler that a tree declares, if any. */
     static Optional<Handler> of(ClassIndex index, TreePath method) {
-        if (!(method.getLeaf() instanceof MethodTree tree)
-                || index.element(method)
-                        .filter(each -> Names.hasAny(each, List.of("On")))
-                        .isEmpty()) {
+        if (!(method.getLeaf() instanceof MethodTree tree && index.isMethodWith(method, "On"))) {
             return Optional.empty();
         }
         return tree.getParameters().stream()

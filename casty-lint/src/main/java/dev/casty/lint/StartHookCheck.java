@@ -21,10 +21,7 @@ final class StartHookCheck implements Check {
             return;
         }
         for (var each : ActorClasses.ownCode(index.trees(), actor)) {
-            if (each.getLeaf() instanceof MethodTree
-                    && index.element(each)
-                            .filter(method -> Names.hasAny(method, List.of("OnStart")))
-                            .isPresent()) {
+            if (index.isMethodWith(each, "OnStart")) {
                 var unconditional = unconditionalCalls(each);
                 unconditional.forEach(call -> checkCall(index, call, warnings));
                 if (unconditional.stream().noneMatch(call -> isDelayedReminder(index, call))) {

@@ -1,6 +1,5 @@
 package dev.casty.lint;
 
-import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import java.util.List;
 
@@ -11,10 +10,7 @@ final class ViewTimeCheck implements Check {
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {
         ActorClasses.ownCode(index.trees(), actor).stream()
-                .filter(each -> each.getLeaf() instanceof MethodTree)
-                .filter(each -> index.element(each)
-                        .filter(method -> Names.hasAny(method, List.of("View")))
-                        .isPresent())
+                .filter(each -> index.isMethodWith(each, "View"))
                 .flatMap(view -> index.reachable(view, any -> true).stream())
                 .filter(each -> readsClock(index, each.tree()))
                 .findFirst()
