@@ -310,7 +310,7 @@ final class RoundProcessor {
     private void reportNotes(ActorModel actor) {
         reporter.warn(KotlinWarnings.of(actor));
         Generator.hints(actor).forEach(this::note);
-        diagramActors.put(actor.declaration().name().canonicalName(), actor);
+        diagramActors.put(actor.name().canonicalName(), actor);
         if (prints("state")) {
             Generator.state(actor).ifPresent(this::note);
         }

@@ -196,7 +196,7 @@ final class SchemaGate {
             } catch (SchemaException e) {
                 baselines.put(file.path(), Optional.empty());
                 return List.of(Violation.of(Code.UNUSABLE_SCHEMA, declaration.origin(), e.summary())
-                        .help(e.help().toArray(String[]::new)));
+                        .help(e.help()));
             }
         }
         return baselines
@@ -280,7 +280,7 @@ final class SchemaGate {
         if (!now.facts().isEmpty()) {
             var facts =
                     new NullMarks(evolution).marked().with(findings.waivers()).with(unnoticed.newLines());
-            updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), facts);
+            updates.add(file, ActorFacts.subject(actor), actor.stateVersion(), facts);
         }
         return List.of();
     }

@@ -3,7 +3,6 @@ package dev.casty.processor;
 import dev.casty.processor.evolution.DeclarationLookup;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.type.Nullability;
-import dev.casty.processor.read.MemberPositions;
 import dev.casty.processor.read.SchemaDeclarations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.schema.Fact;
@@ -15,19 +14,17 @@ import java.util.stream.Collectors;
 
 /** Answers the schema rules' questions about declarations, translating to and from the schema file's escaped names. */
 final class SourceDeclarationLookup implements DeclarationLookup {
-    private final MemberPositions members;
     private final SchemaDeclarations declarations;
 
     SourceDeclarationLookup(Compilation compilation) {
-        members = new MemberPositions(compilation);
         declarations = new SchemaDeclarations(compilation);
     }
 
     @Override
     public Optional<Origin> find(String type, String part) {
         return part.isEmpty()
-                ? members.of(type)
-                : members.of(type, each -> Fact.escaped(each).equals(part));
+                ? declarations.position(type)
+                : declarations.position(type, each -> Fact.escaped(each).equals(part));
     }
 
     @Override

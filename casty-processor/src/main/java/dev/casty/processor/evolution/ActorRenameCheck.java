@@ -42,7 +42,7 @@ final class ActorRenameCheck {
     /** In a shared file, an actor that can't be found usually belongs to another module. */
     private boolean isSimilar(String other) {
         var fields = stateOf(evolution.current(), evolution.subject());
-        return simpleName(other).equals(simpleName(evolution.className()))
+        return SchemaType.labelOf(other).equals(SchemaType.labelOf(evolution.className()))
                 || evolution.relatedTypes(other).stream()
                         .map(ActorRenameCheck::packageOf)
                         .anyMatch(packageOf(evolution.className())::equals)
@@ -51,10 +51,6 @@ final class ActorRenameCheck {
 
     static String packageOf(String type) {
         return type.substring(0, Math.max(0, type.lastIndexOf('.')));
-    }
-
-    private static String simpleName(String type) {
-        return SchemaType.parse(type).label();
     }
 
     private static Set<String> stateOf(Schema schema, String actor) {

@@ -38,14 +38,13 @@ record ConstructorRule(Evolution evolution, TypeComparison types) {
         read.types().forEach((name, type) -> {
             var before = written.types().get(name);
             if (before != null) {
-                var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
                 types.compare(
                         written.line(),
                         before,
                         type,
                         "the argument " + name + " of " + evolution.label(),
                         origin(name),
-                        use);
+                        evolution.useOfMessages());
             }
         });
     }

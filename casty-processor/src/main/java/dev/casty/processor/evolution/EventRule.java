@@ -17,7 +17,7 @@ record EventRule(Evolution evolution, TypeComparison types) {
 
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
-        var label = SchemaType.parse(known.name()).label();
+        var label = SchemaType.labelOf(known.name());
         var name = evolution.currentName(known, evolution.actor().emits().events());
         var current = evolution.current().part(subject, Verb.EMITS, name);
         if (current.isEmpty()) {
@@ -28,8 +28,7 @@ record EventRule(Evolution evolution, TypeComparison types) {
                     origin(),
                     evolution.label() + " no longer emits " + label + ", but journals may still have such events"));
         }
-        var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
-        current.forEach(now -> types.compare(known, now.type(), label, origin(), use));
+        current.forEach(now -> types.compare(known, now.type(), label, origin(), evolution.useOfMessages()));
         return Stream.empty();
     }
 

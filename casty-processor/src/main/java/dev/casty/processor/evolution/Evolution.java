@@ -39,12 +39,17 @@ public record Evolution(
         return new Evolution(actor, otherKnown, otherNow, isClustered, declarations, otherFile);
     }
 
+    /** Messages, events and arguments are stored, and in a cluster also sent to nodes of the previous version. */
+    TypeComparison.Use useOfMessages() {
+        return isClustered ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
+    }
+
     StateVersions versions() {
         return new StateVersions(recorded, subject());
     }
 
     String className() {
-        return actor.declaration().name().reflectionName();
+        return actor.name().reflectionName();
     }
 
     /** Returns the classes of the actors that are called {@code subject} in the schema. */
@@ -67,7 +72,7 @@ public record Evolution(
 
     /** Returns the actor's name for use in messages. */
     String label() {
-        return actor.declaration().label();
+        return actor.label();
     }
 
     Origin origin() {

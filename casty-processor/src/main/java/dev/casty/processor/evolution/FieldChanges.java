@@ -3,7 +3,6 @@ package dev.casty.processor.evolution;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.KotlinType.Property;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
@@ -66,7 +65,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                             + " parameter");
         }
         for (var each : added) {
-            violation = violation.help(renameAdvice(each).stream().toArray(String[]::new));
+            violation = violation.help(renameAdvice(each).stream().toList());
         }
         return Optional.of(violation.help(
                 migration.isEmpty()
@@ -108,7 +107,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                 .filter(each -> !isAcknowledged(DEFAULTED, each.name()))
                 .filter(each -> !wasCheckedInSource(each))
                 .filter(each ->
-                        kotlinProperty(each).filter(FieldChanges::hasOwnValue).isEmpty())
+                        kotlinProperty(each).filter(Property::hasOwnValue).isEmpty())
                 .filter(each -> evolution.declarations().mayRejectMissing(read, each.name()))
                 .toList();
     }
@@ -170,11 +169,6 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                 .findFirst();
     }
 
-    /** A property in the class body keeps its initial value. */
-    private static boolean hasOwnValue(Property property) {
-        return property.hasDefault() || !(property.restore() instanceof Argument);
-    }
-
     /**
      * A class file doesn't show whether a constructor is explicit. An incremental build must not reject a component
      * that the full build accepted and recorded.
@@ -217,7 +211,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     private String label() {
         return verb == Verb.KEEPS
                 ? evolution.label()
-                : SchemaType.parse(SchemaType.parse(read).name()).label();
+                : SchemaType.labelOf(SchemaType.parse(read).name());
     }
 
     private static List<String> names(List<Fact> parts) {

@@ -73,7 +73,7 @@ final class FollowedTypeRule {
     }
 
     private Stream<Violation> check(Fact line, String written, Optional<FollowedType> reader) {
-        var label = "Emitted<" + SchemaType.parse(written).label() + ">";
+        var label = "Emitted<" + SchemaType.labelOf(written) + ">";
         var read = reader.stream().flatMap(this::currentType).toList();
         if (read.isEmpty()) {
             return Stream.of(RemovalError.of(
@@ -84,8 +84,7 @@ final class FollowedTypeRule {
                     evolution.origin(),
                     evolution.label() + " no longer accepts " + label + ", but such events may still be pending"));
         }
-        var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
-        read.forEach(each -> types.compare(line, written, each, label, evolution.origin(), use));
+        read.forEach(each -> types.compare(line, written, each, label, evolution.origin(), evolution.useOfMessages()));
         return Stream.empty();
     }
 

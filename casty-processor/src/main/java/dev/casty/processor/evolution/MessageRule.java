@@ -13,16 +13,7 @@ import java.util.stream.Stream;
  * Checks that an actor still accepts the messages that older nodes send or that journals store as reminders and
  * deliveries, and that its replies stay compatible with those that older nodes expect or that journals store.
  */
-final class MessageRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-    private final TypeComparison.Use use;
-
-    MessageRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-        use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
-    }
+record MessageRule(Evolution evolution, TypeComparison types) {
 
     Stream<Violation> check() {
         var subject = evolution.subject();
@@ -38,7 +29,8 @@ final class MessageRule {
         if (accepted.isEmpty()) {
             return Stream.of(removed(known));
         }
-        accepted.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
+        accepted.forEach(
+                now -> types.compare(known, now.type(), label(known), origin(name), evolution.useOfMessages()));
         return reply(known, name);
     }
 
@@ -65,7 +57,12 @@ final class MessageRule {
             return Stream.of(replyChanged(message, before, now));
         }
         if (!isVoid(now)) {
-            types.compare(before, now.type(), "the reply to " + label(message), origin(message.name()), use);
+            types.compare(
+                    before,
+                    now.type(),
+                    "the reply to " + label(message),
+                    origin(message.name()),
+                    evolution.useOfMessages());
         }
         return Stream.empty();
     }
@@ -76,8 +73,8 @@ final class MessageRule {
 
     private Violation replyChanged(Fact message, Fact before, Fact now) {
         var change = isVoid(now)
-                ? " changed from " + SchemaType.parse(before.type()).label() + " to void"
-                : " changed from void to " + SchemaType.parse(now.type()).label();
+                ? " changed from " + SchemaType.labelOf(before.type()) + " to void"
+                : " changed from void to " + SchemaType.labelOf(now.type());
         var reason = evolution.isClustered()
                 ? "nodes of the previous version still expect the old reply type"
                 : "journals store the replies to calls and once requests";
@@ -99,6 +96,6 @@ final class MessageRule {
     }
 
     private static String label(Fact message) {
-        return SchemaType.parse(message.name()).label();
+        return SchemaType.labelOf(message.name());
     }
 }

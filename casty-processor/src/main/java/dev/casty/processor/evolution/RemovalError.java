@@ -20,7 +20,7 @@ final class RemovalError {
     static Violation of(Evolution evolution, Fact removed, String type) {
         var added = evolution.added(removed.subject(), type, removed.verb());
         var origin = added.size() == 1 ? evolution.origin(added.get(0)) : evolution.origin(type);
-        var label = SchemaType.parse(type).label();
+        var label = SchemaType.labelOf(type);
         var fact = removed.name() + " was removed from " + label + ", but stored data may still contain it";
         return removed.verb() == Verb.HAS
                 ? of(
@@ -61,9 +61,8 @@ final class RemovalError {
             return "to keep both of its names, use @StableName(\"" + qualified.getFirst() + "\") @SubtypeName(\""
                     + removed.name() + "\");";
         }
-        var target = added.size() == 1
-                ? " to " + SchemaType.parse(added.getFirst().name()).label()
-                : "";
+        var target =
+                added.size() == 1 ? " to " + SchemaType.labelOf(added.getFirst().name()) : "";
         return "if it was renamed" + target + ", add @StableName(\"" + removed.name() + "\") to it;";
     }
 }

@@ -34,7 +34,7 @@ record ResultHandlerRule(Evolution evolution, TypeComparison types) {
     }
 
     private void compare(Fact call, Verb verb, String currentName, String prefix) {
-        var what = prefix + SchemaType.parse(call.name()).label();
+        var what = prefix + SchemaType.labelOf(call.name());
         for (var before : evolution.recorded().part(call.type(), verb, call.name())) {
             for (var now : evolution.current().part(call.type(), verb, currentName)) {
                 types.compare(before, now.type(), what, evolution.origin(), TypeComparison.Use.STORED);
@@ -46,8 +46,8 @@ record ResultHandlerRule(Evolution evolution, TypeComparison types) {
         return Violation.of(
                         Code.REMOVED,
                         evolution.origin(),
-                        evolution.label() + " no longer has an @OnResult method for "
-                                + SchemaType.parse(call.name()).label() + ", but such calls may still be open")
+                        evolution.label() + " no longer has an @OnResult method for " + SchemaType.labelOf(call.name())
+                                + ", but such calls may still be open")
                 .because(evolution.quoted(call))
                 .help(
                         "if the message or its receiver was renamed, keep the old name with @StableName;",

@@ -38,7 +38,7 @@ record RouteRule(Evolution evolution) {
         return Violation.of(
                         Code.REMOVED,
                         evolution.origin(),
-                        "the follower " + SchemaType.parse(follower).label() + " no longer exists, but events of "
+                        "the follower " + SchemaType.labelOf(follower) + " no longer exists, but events of "
                                 + evolution.label() + " may still be pending for it")
                 .because(lines.stream().map(evolution::quoted).toList())
                 .help(
@@ -58,11 +58,11 @@ record RouteRule(Evolution evolution) {
     }
 
     private Violation rerouted(Fact known, SchemaRoute before, SchemaRoute now) {
-        var follower = SchemaType.parse(before.follower()).label();
+        var follower = SchemaType.labelOf(before.follower());
         return Violation.of(
                         Code.CHANGED_ROUTE,
                         origin(before),
-                        SchemaType.parse(known.name()).label() + " would reach " + follower + now.key() + " instead of "
+                        SchemaType.labelOf(known.name()) + " would reach " + follower + now.key() + " instead of "
                                 + follower + before.key())
                 .because(
                         "each part of the key is the event's component with its name and type, or else that part of"

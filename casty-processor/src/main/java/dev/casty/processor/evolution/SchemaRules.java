@@ -29,7 +29,7 @@ public final class SchemaRules {
             return new Findings(changedKeys, List.of(), List.of(), List.of());
         }
         var known = new StateVersions(original.recorded(), original.subject())
-                .advancedTo(ActorFacts.version(original.actor()));
+                .advancedTo(original.actor().stateVersion());
         var evolution = original.with(known, original.current(), original.file());
         var incompatibilities = new ArrayList<Violation>();
         var risks = new ArrayList<Violation>();

@@ -235,8 +235,7 @@ final class TypeComparison {
         for (var written : evolution.recorded().of(pair.written())) {
             for (var read : readers(pair, written)) {
                 if (!read.type().isEmpty()) {
-                    var what = written.name() + " of "
-                            + SchemaType.parse(pair.read()).label();
+                    var what = written.name() + " of " + SchemaType.labelOf(pair.read());
                     compare(written, read.type(), what, evolution.origin(read), pair.use());
                     compareNulls(written, pair.read(), what, evolution.origin(read));
                 }

@@ -85,7 +85,7 @@ public final class UnmigratedMessageRule {
     /** Checks the latest migration of an actor that no schema file describes, so that any of its classes may be old. */
     public static Optional<Violation> withoutSchema(ActorModel actor) {
         return migrations(actor)
-                .filter(each -> each.from() == ActorFacts.version(actor) - 1)
+                .filter(each -> each.from() == actor.stateVersion() - 1)
                 .findFirst()
                 .flatMap(each -> {
                     var facts = ActorFacts.ofJournal(actor);
@@ -140,7 +140,7 @@ public final class UnmigratedMessageRule {
     private boolean isOfCasty(SchemaType type) {
         return type.name().startsWith(SAGA_API)
                 || !actor.steps().isEmpty()
-                        && type.name().startsWith(actor.declaration().name().reflectionName() + "$");
+                        && type.name().startsWith(actor.name().reflectionName() + "$");
     }
 
     /** Returns the old values in a class, and the numbers in its stored reply. */
@@ -193,7 +193,7 @@ public final class UnmigratedMessageRule {
     /** Returns the class's name as it is written in the actor, if it is in the same package. */
     private String label(SchemaType type) {
         var name = className(type);
-        var own = actor.declaration().name().reflectionName() + "$";
+        var own = actor.name().reflectionName() + "$";
         return (name.startsWith(own) ? name.substring(own.length()) : name.substring(name.lastIndexOf('.') + 1))
                 .replace('$', '.');
     }
@@ -202,8 +202,8 @@ public final class UnmigratedMessageRule {
         return Violation.of(
                         Code.UNMIGRATED_MESSAGE,
                         migration.method().origin(),
-                        migration.method().name() + " converts the fields of "
-                                + actor.declaration().label() + ", but not stored values of " + NameList.format(values))
+                        migration.method().name() + " converts the fields of " + actor.label()
+                                + ", but not stored values of " + NameList.format(values))
                 .because(
                         "reminders, stashed messages, calls, dead letters, logged events and behaviors keep their"
                                 + " values,",

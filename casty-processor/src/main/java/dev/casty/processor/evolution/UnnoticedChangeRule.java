@@ -4,7 +4,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Verb;
 import java.util.Comparator;
@@ -54,7 +53,7 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
     /** Names everything that makes Casty compute the rows again when it changes. */
     private String revision(ViewModel view) {
         var shape = Stream.concat(
-                        Stream.of(String.valueOf(ActorFacts.version(evolution.actor()))),
+                        Stream.of(String.valueOf(evolution.actor().stateVersion())),
                         view.columns().stream().map(each -> each.stableName() + " " + kind(each)))
                 .sorted()
                 .toList();

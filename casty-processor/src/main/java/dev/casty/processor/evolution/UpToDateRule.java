@@ -18,16 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Checks that the schema file lists all of an actor's facts, so that the next version can be compared with them. */
-final class UpToDateRule {
+record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
     private static final int MAX_SHOWN = 5;
-
-    private final Evolution evolution;
-    private final ActorRenameCheck predecessors;
-
-    UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
-        this.evolution = evolution;
-        this.predecessors = predecessors;
-    }
 
     /** Reports one violation per subject. An entirely new type is reported through the part that uses it. */
     Stream<Violation> check() {
@@ -62,12 +54,10 @@ final class UpToDateRule {
 
     private Violation outOfDate(String subject, List<Fact> missing) {
         boolean isActor = subject.equals(evolution.subject());
-        var label = isActor ? evolution.label() : SchemaType.parse(subject).label();
+        var label = isActor ? evolution.label() : SchemaType.labelOf(subject);
         var parts = missing.stream()
                 .filter(each -> !each.isNothing())
-                .map(each -> each.name().isEmpty()
-                        ? each.type()
-                        : SchemaType.parse(each.name()).label())
+                .map(each -> each.name().isEmpty() ? each.type() : SchemaType.labelOf(each.name()))
                 .distinct()
                 .toList();
         var fact = parts.isEmpty()
@@ -100,7 +90,7 @@ final class UpToDateRule {
 
     private Violation withHelp(Violation violation, List<String> help) {
         return violation
-                .help(help.toArray(String[]::new))
+                .help(help)
                 .help((help.isEmpty() ? "" : "then ") + "compile once with -Acasty.schema.update=true, and commit "
                         + evolution.file());
     }

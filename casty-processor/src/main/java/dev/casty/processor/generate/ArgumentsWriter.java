@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -12,12 +13,13 @@ import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.SignatureWriter;
 import dev.casty.processor.generate.codec.ValueCode;
-import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.SerializationProblem;
 import java.util.List;
 import java.util.Optional;
@@ -46,25 +48,18 @@ final class ArgumentsWriter {
                 .map(each -> CodeBlock.of(
                         "$T.unencodable($S, $S, $S)",
                         RuntimeTypes.ARGUMENTS,
-                        "the argument " + each.culprit() + " of "
-                                + actor.declaration().label(),
+                        "the argument " + each.culprit() + " of " + actor.label(),
                         each.path(),
                         each.reason()))
                 .orElseGet(() -> packing(actor, constructor));
     }
 
     private static CodeBlock packing(ActorModel actor, Constructor constructor) {
-        var out = names(constructor).newName("out");
+        var out = MemberNames.locals(constructor).newName("out");
         var arguments = Stream.concat(
                         Stream.of(out), constructor.arguments().stream().map(Parameter::name))
                 .collect(Collectors.joining(", "));
         return CodeBlock.of("$L -> $T.packArguments($L)", out, actor.dispatch().name(), arguments);
-    }
-
-    private static NameAllocator names(Constructor constructor) {
-        var names = new NameAllocator();
-        constructor.arguments().forEach(each -> names.newName(each.name()));
-        return names;
     }
 
     private static Optional<SerializationProblem> obstacle(ActorModel actor, Constructor constructor) {
@@ -118,7 +113,7 @@ final class ArgumentsWriter {
     //     out.leave();
     // }
     private MethodSpec pack(Constructor constructor) {
-        var out = names(constructor).newName("out");
+        var out = MemberNames.locals(constructor).newName("out");
         var parameters = constructor.arguments();
         var method = MethodSpec.methodBuilder("packArguments")
                 .addModifiers(Modifier.STATIC)
@@ -135,7 +130,7 @@ final class ArgumentsWriter {
 
     private static String signature(Constructor constructor) {
         return constructor.arguments().stream()
-                .map(each -> Erasure.of(each.type()) + " " + each.name())
+                .map(each -> TypeNames.erased(each.type()) + " " + each.name())
                 .collect(Collectors.joining(", "));
     }
 
@@ -153,15 +148,12 @@ final class ArgumentsWriter {
         var in = inName(constructors);
         var method = SourceFile.overriding("factory")
                 .addParameter(RuntimeTypes.UNPACKER, in)
-                .returns(ParameterizedTypeName.get(
-                        RuntimeTypes.ACTOR_FACTORY, actor.declaration().name()));
+                .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_FACTORY, actor.name()));
         var code = CodeBlock.builder().add("return switch ($T.begin($L)) {\n$>", RuntimeTypes.ARGUMENTS, in);
         constructors.forEach(each -> code.add(read(each, in)));
-        return method.addCode(code.add(
-                                "default -> throw $T.unknown($S);\n$<};\n",
-                                RuntimeTypes.ARGUMENTS,
-                                actor.declaration().label())
-                        .build())
+        return method.addCode(
+                        code.add("default -> throw $T.unknown($S);\n$<};\n", RuntimeTypes.ARGUMENTS, actor.label())
+                                .build())
                 .build();
     }
 
@@ -170,12 +162,12 @@ final class ArgumentsWriter {
     //     return List.of("java.lang.String userId");
     // }
     private static MethodSpec constructors(List<Constructor> constructors) {
-        return SourceFile.overriding("constructors", ParameterizedTypeName.get(List.class, String.class))
-                .addStatement(
-                        "return $T.of($L)",
-                        List.class,
-                        commaSeparated(constructors, each -> CodeBlock.of("$S", signature(each))))
-                .build();
+        return getter(
+                "constructors",
+                ParameterizedTypeName.get(List.class, String.class),
+                "$T.of($L)",
+                List.class,
+                commaSeparated(constructors, each -> CodeBlock.of("$S", signature(each))));
     }
 
     private static String inName(List<Constructor> constructors) {
@@ -191,7 +183,7 @@ final class ArgumentsWriter {
     private CodeBlock read(Constructor constructor, String in) {
         var code = CodeBlock.builder().add("case $S -> {\n$>", signature(constructor));
         for (var each : constructor.arguments()) {
-            TypeName type = each.type().withoutAnnotations();
+            TypeName type = each.type();
             code.addStatement("$T $L = $L", type, each.name(), values.readFrom(in, type));
         }
         return code.addStatement(

@@ -8,13 +8,7 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 
 /** Generates the argument list for a call to a handler or hook. */
-final class CallArguments {
-    private final ActorModel actor;
-
-    CallArguments(ActorModel actor) {
-        this.actor = actor;
-    }
-
+record CallArguments(ActorModel actor) {
     // (Add) body, (CartContext) context, replyTo(context)
     CodeBlock of(Method method) {
         return commaSeparated(method.parameters(), this::argument);

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -86,17 +88,12 @@ final class CallWriter {
     private static void addRetention(ActorModel actor, TypeSpec.Builder dispatch) {
         var retention = actor.calls().retention();
         if (retention != null) {
-            dispatch.addMethod(SourceFile.overriding("requestRetention", RuntimeTypes.DURATION)
-                    .addStatement("return $L", SupervisionWriter.duration(retention.time()))
-                    .build());
+            dispatch.addMethod(getter(
+                    "requestRetention", RuntimeTypes.DURATION, "$L", SupervisionWriter.duration(retention.time())));
         }
         if (retention != null && retention.count() != null) {
-            dispatch.addMethod(SourceFile.overriding("retainedRequests", TypeName.INT)
-                    .addStatement("return $L", retention.count())
-                    .build());
-            dispatch.addMethod(SourceFile.overriding("hasRequestCount", TypeName.BOOLEAN)
-                    .addStatement("return true")
-                    .build());
+            dispatch.addMethod(getter("retainedRequests", TypeName.INT, "$L", retention.count()));
+            dispatch.addMethod(getter("hasRequestCount", TypeName.BOOLEAN, "true"));
         }
     }
 
@@ -116,7 +113,7 @@ final class CallWriter {
         }
         var method = SourceFile.overriding("handleResult", TypeName.BOOLEAN)
                 .addAnnotation(SourceFile.suppress(Set.of("unchecked")))
-                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(actor.name(), "actor")
                 .addParameter(ANY_CLASS, "receiver")
                 .addParameter(ANY_CLASS, "type")
                 .addParameter(Object.class, "body")

@@ -6,7 +6,6 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
@@ -14,8 +13,6 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
-import dev.casty.processor.model.Message;
-import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +36,7 @@ final class ContextWriter {
         var type = file.visibleClassBuilder(actor.context().name())
                 .addJavadoc(
                         "The context of {@link $T}, which gives access to its ref, children, timers and behaviors.\n",
-                        actor.declaration().name())
+                        actor.name())
                 .superclass(ParameterizedTypeName.get(
                         RuntimeTypes.GENERATED_CONTEXT, actor.ref().name()));
         MemberEmitter.emitAll(RULES, actor, type);
@@ -61,21 +58,14 @@ final class ContextWriter {
     private record Sendable(TypeName type, Visibility visibility) {
         static Stream<Sendable> of(ActorModel actor) {
             return Stream.concat(
-                    actor.protocol().supertypes().stream().map(Sendable::of),
-                    actor.protocol().messages().stream().map(Sendable::of));
-        }
-
-        private static Sendable of(SealedSupertype type) {
-            return new Sendable(type.type(), type.visibility());
-        }
-
-        private static Sendable of(Message message) {
-            return new Sendable(message.type(), message.visibility());
+                    actor.protocol().supertypes().stream().map(each -> new Sendable(each.type(), each.visibility())),
+                    actor.protocol().messages().stream().map(each -> new Sendable(each.type(), each.visibility())));
         }
     }
 
     private static void addMessages(ActorModel actor, TypeSpec.Builder context) {
         var reminders = new RemindersWriter(actor);
+        var recipient = ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, RuntimeTypes.any());
         Sendable.of(actor).forEach(each -> {
             var modifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility());
             context.addMethod(timer("schedule", "delay", each.type(), modifiers));
@@ -83,9 +73,10 @@ final class ContextWriter {
             if (actor.durability() instanceof Durable) {
                 reminders.add(each.type(), modifiers, context);
             }
-            context.addMethod(receiveTimeout(each.type(), modifiers));
-            context.addMethod(watch(each.type(), modifiers));
-            context.addMethod(watchRecipient(each.type(), modifiers));
+            context.addMethod(trigger("receiveTimeout", RuntimeTypes.DURATION, "timeout", each.type(), modifiers));
+            context.addMethod(trigger("watch", RuntimeTypes.ACTOR_REF, "ref", each.type(), modifiers));
+            // An overload of watch would be ambiguous for a ref that is also a recipient.
+            context.addMethod(trigger("watchRecipient", recipient, "recipient", each.type(), modifiers));
         });
     }
 
@@ -105,38 +96,21 @@ final class ContextWriter {
     // public void receiveTimeout(Duration timeout, CartMessage.AddItem message) {
     //     receiveTimeoutMessage(timeout, message);
     // }
-    private static MethodSpec receiveTimeout(TypeName type, Modifier[] modifiers) {
-        return MethodSpec.methodBuilder("receiveTimeout")
-                .addModifiers(modifiers)
-                .addParameter(RuntimeTypes.DURATION, "timeout")
-                .addParameter(type, "message")
-                .addStatement("receiveTimeoutMessage(timeout, message)")
-                .build();
-    }
-
+    //
     // public void watch(ActorRef ref, CartMessage.AddItem message) {
     //     watchMessage(ref, message);
     // }
-    private static MethodSpec watch(TypeName type, Modifier[] modifiers) {
-        return MethodSpec.methodBuilder("watch")
-                .addModifiers(modifiers)
-                .addParameter(RuntimeTypes.ACTOR_REF, "ref")
-                .addParameter(type, "message")
-                .addStatement("watchMessage(ref, message)")
-                .build();
-    }
-
+    //
     // public void watchRecipient(Recipient<?> recipient, CartMessage.AddItem message) {
     //     watchRecipientMessage(recipient, message);
     // }
-    /** An overload of {@code watch} would be ambiguous for a ref that is also a recipient. */
-    private static MethodSpec watchRecipient(TypeName type, Modifier[] modifiers) {
-        var recipient = ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, WildcardTypeName.subtypeOf(Object.class));
-        return MethodSpec.methodBuilder("watchRecipient")
+    private static MethodSpec trigger(
+            String name, TypeName causeType, String cause, TypeName type, Modifier[] modifiers) {
+        return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
-                .addParameter(recipient, "recipient")
+                .addParameter(causeType, cause)
                 .addParameter(type, "message")
-                .addStatement("watchRecipientMessage(recipient, message)")
+                .addStatement("$LMessage($L, message)", name, cause)
                 .build();
     }
 

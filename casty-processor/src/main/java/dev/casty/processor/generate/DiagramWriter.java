@@ -91,7 +91,7 @@ public final class DiagramWriter {
     // }
     // Cart --> Logger
     private void actor(ActorModel actor) {
-        var name = actor.declaration().name();
+        var name = actor.name();
         box(
                 name,
                 actor.protocol().messages().stream().map(DiagramWriter::message).toList());
@@ -122,7 +122,7 @@ public final class DiagramWriter {
                 .toList();
         // Omit the messages of a behavior that handles all of them.
         box(name, taken.size() == actor.protocol().messages().size() ? List.of() : taken);
-        line(1, id(actor.declaration().name()) + " .. " + id(name) + " : may become");
+        line(1, id(actor.name()) + " .. " + id(name) + " : may become");
     }
 
     /** Mermaid writes type arguments between tildes. */
@@ -143,8 +143,7 @@ public final class DiagramWriter {
         return Stream.of(arguments, messages, state).flatMap(Function.identity());
     }
 
-    private void refsIn(TypeName annotated, ActorModel actor, Set<TypeName> seen, Set<String> found) {
-        var type = annotated.withoutAnnotations();
+    private void refsIn(TypeName type, ActorModel actor, Set<TypeName> seen, Set<String> found) {
         if (!seen.add(type)) {
             return;
         }

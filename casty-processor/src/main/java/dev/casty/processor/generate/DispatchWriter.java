@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
@@ -15,7 +17,6 @@ import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.codec.MessageCodecsWriter;
 import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.BehaviorNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -24,6 +25,7 @@ import dev.casty.processor.generate.state.StateWriter;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.SupervisionModel.Supervised;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.List;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
@@ -61,13 +63,9 @@ final class DispatchWriter {
     static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.classBuilder(actor.dispatch().name())
-                .addJavadoc(
-                        "Describes the messages, handlers and hooks of {@link $T} to the runtime.\n",
-                        actor.declaration().name())
+                .addJavadoc("Describes the messages, handlers and hooks of {@link $T} to the runtime.\n", actor.name())
                 .superclass(ParameterizedTypeName.get(
-                        RuntimeTypes.ACTOR_TYPE,
-                        actor.declaration().name(),
-                        actor.ref().name()));
+                        RuntimeTypes.ACTOR_TYPE, actor.name(), actor.ref().name()));
         MemberEmitter.emitAll(RULES, actor, type);
         addDerivedState(actor, defaultsVersion, type);
         if (defaultsVersion > 1) {
@@ -132,7 +130,7 @@ final class DispatchWriter {
     }
 
     private static TypeName replyClass(TypeName reply) {
-        return reply.equals(TypeName.VOID) ? reply : Erasure.of(Erasure.boxed(reply));
+        return reply.equals(TypeName.VOID) ? reply : TypeNames.erased(reply.box());
     }
 
     // private CartDispatch() {}
@@ -166,22 +164,18 @@ final class DispatchWriter {
     //     return BASE;
     // }
     private static void addDescription(ActorModel actor, TypeSpec.Builder dispatch) {
-        var actorClass = actor.declaration().name();
-        dispatch.addMethod(getter(
-                "name",
-                ClassName.get(String.class),
-                CodeBlock.of("$S", actor.declaration().label())));
+        var actorClass = actor.name();
+        dispatch.addMethod(getter("name", ClassName.get(String.class), "$S", actor.label()));
         dispatch.addMethod(getter(
                 "actorClass",
                 ParameterizedTypeName.get(ClassName.get(Class.class), actorClass),
-                CodeBlock.of("$T.class", actorClass)));
+                "$T.class",
+                actorClass));
         if (!actor.stableName().equals(actorClass.reflectionName())) {
-            dispatch.addMethod(
-                    getter("stableName", ClassName.get(String.class), CodeBlock.of("$S", actor.stableName())));
+            dispatch.addMethod(getter("stableName", ClassName.get(String.class), "$S", actor.stableName()));
         }
-        dispatch.addMethod(getter("messages", RuntimeTypes.MESSAGE_SET, CodeBlock.of("MESSAGES")));
-        dispatch.addMethod(
-                getter("handlers", ParameterizedTypeName.get(RuntimeTypes.HANDLERS, actorClass), CodeBlock.of("BASE")));
+        dispatch.addMethod(getter("messages", RuntimeTypes.MESSAGE_SET, "MESSAGES"));
+        dispatch.addMethod(getter("handlers", ParameterizedTypeName.get(RuntimeTypes.HANDLERS, actorClass), "BASE"));
     }
 
     // @Override
@@ -194,7 +188,7 @@ final class DispatchWriter {
                 && actor.steps().isEmpty();
         boolean mayHold = actor.mayHoldDerivedState();
         if (actor.durability() instanceof Durable && (mayHold || isAssumed)) {
-            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("$L", mayHold)));
+            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, "$L", mayHold));
         }
     }
 
@@ -203,13 +197,7 @@ final class DispatchWriter {
     //     return 2;
     // }
     private static void addDefaults(int version, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(getter("defaults", TypeName.INT, CodeBlock.of("$L", version)));
-    }
-
-    private static MethodSpec getter(String name, TypeName type, CodeBlock value) {
-        return SourceFile.overriding(name, type)
-                .addStatement("return $L", value)
-                .build();
+        dispatch.addMethod(getter("defaults", TypeName.INT, "$L", version));
     }
 
     // @Override
@@ -240,7 +228,7 @@ final class DispatchWriter {
     // }
     private static void addSupervision(ActorModel actor, TypeSpec.Builder dispatch) {
         if (actor.supervision() instanceof Supervised) {
-            dispatch.addMethod(getter("supervision", RuntimeTypes.SUPERVISION, CodeBlock.of("SUPERVISION")));
+            dispatch.addMethod(getter("supervision", RuntimeTypes.SUPERVISION, "SUPERVISION"));
         }
     }
 
@@ -250,7 +238,7 @@ final class DispatchWriter {
     // }
     private static void addState(ActorModel actor, TypeSpec.Builder dispatch) {
         if (actor.durability() instanceof Durable) {
-            dispatch.addMethod(getter("state", stateType(actor), CodeBlock.of("STATE")));
+            dispatch.addMethod(getter("state", stateType(actor), "STATE"));
         }
     }
 
@@ -264,6 +252,7 @@ final class DispatchWriter {
             dispatch.addMethod(getter(
                     "sensitive",
                     ParameterizedTypeName.get(Set.class, String.class),
+                    "$L",
                     StateWriter.setOf(names.stream())));
         }
     }
@@ -273,13 +262,11 @@ final class DispatchWriter {
     //     return Wire.CODECS;
     // }
     private static void addMessageCodecs(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(
-                getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("$T.CODECS", nested(actor, "Wire"))));
+        dispatch.addMethod(getter("codecs", RuntimeTypes.MESSAGE_CODECS, "$T.CODECS", nested(actor, "Wire")));
     }
 
     private static TypeName stateType(ActorModel actor) {
-        return ParameterizedTypeName.get(
-                RuntimeTypes.STATE_TYPE, actor.declaration().name());
+        return ParameterizedTypeName.get(RuntimeTypes.STATE_TYPE, actor.name());
     }
 
     private static void addCodecs(

@@ -17,7 +17,6 @@ import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Message.ReplySource;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.SupervisionModel;
-import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.SupervisionModel.Unspecified;
@@ -195,12 +194,8 @@ final class ErrorRecovery {
             case Unspecified unsaid -> true;
             case Supervised supervised ->
                 Stream.of(supervised.within(), supervised.initial(), supervised.max())
-                        .allMatch(each -> isReadable(each.value()));
+                        .allMatch(each -> each.value() instanceof Parsed);
         };
-    }
-
-    private static boolean isReadable(DurationText span) {
-        return span instanceof Parsed;
     }
 
     /** Generated code can refer to a generic actor class only as a raw type. */

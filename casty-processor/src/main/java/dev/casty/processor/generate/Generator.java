@@ -84,7 +84,7 @@ public final class Generator {
                 .toList();
         return costly.isEmpty()
                 ? Stream.empty()
-                : Stream.of("these collections in " + actor.declaration().label() + " " + reason
+                : Stream.of("these collections in " + actor.label() + " " + reason
                         + ", so all their elements are compared after each message: " + String.join(", ", costly)
                         + ". " + remedy + " so that they can record their own edits");
     }

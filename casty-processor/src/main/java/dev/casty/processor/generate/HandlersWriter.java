@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
@@ -82,9 +84,11 @@ final class HandlersWriter {
     //     return "Cart.CheckedOut";
     // }
     private MethodSpec name() {
-        return SourceFile.overriding("name", ClassName.get(String.class))
-                .addStatement("return $S", names.model().declaration().label())
-                .build();
+        return getter(
+                "name",
+                ClassName.get(String.class),
+                "$S",
+                names.model().declaration().label());
     }
 
     // @Override
@@ -200,12 +204,11 @@ final class HandlersWriter {
         }
         var code = CodeBlock.builder();
         for (var each : selected.handled()) {
-            var emitted =
-                    (ParameterizedTypeName) each.handler().messages().getFirst().type();
+            var emitted = (ParameterizedTypeName) each.handler().messageType();
             code.beginControlFlow(
                             "if ((($T) body).event() instanceof $T)",
                             selected.message().type(),
-                            emitted.typeArguments().getFirst().withoutAnnotations())
+                            emitted.typeArguments().getFirst())
                     .add(body(each.handler(), each.replyMatch()))
                     .endControlFlow();
         }
@@ -231,8 +234,7 @@ final class HandlersWriter {
     private boolean isUnchecked() {
         return cases().stream()
                 .flatMap(each -> each.handled().stream())
-                .anyMatch(each ->
-                        Erasure.isUnchecked(each.handler().messages().get(0).type()));
+                .anyMatch(each -> Erasure.isUnchecked(each.handler().messageType()));
     }
 
     // @Override

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
@@ -14,23 +16,17 @@ final class HookWriter {
 
     static void addHooks(ActorModel actor, TypeSpec.Builder dispatch) {
         for (var each : actor.hooks()) {
-            switch (each.kind()) {
-                case ON_START -> dispatch.addMethod(call(actor, each, hookMethod("start", actor)));
-                case ON_STOP -> dispatch.addMethod(call(actor, each, hookMethod("stop", actor)));
+            var method = switch (each.kind()) {
+                case ON_START -> hookMethod("start", actor);
+                case ON_STOP -> hookMethod("stop", actor);
                 case PRE_RESTART ->
-                    dispatch.addMethod(call(
-                            actor,
-                            each,
-                            hookMethod("preRestart", actor)
-                                    .addParameter(RuntimeTypes.THROWABLE, "cause")
-                                    .addParameter(TypeName.get(Object.class), "message")));
-                case POST_RESTART ->
-                    dispatch.addMethod(call(
-                            actor,
-                            each,
-                            hookMethod("postRestart", actor).addParameter(RuntimeTypes.THROWABLE, "cause")));
-                case ON_CHILD_FAILURE -> addChildFailed(actor, each, dispatch);
-            }
+                    hookMethod("preRestart", actor)
+                            .addParameter(RuntimeTypes.THROWABLE, "cause")
+                            .addParameter(Object.class, "message");
+                case POST_RESTART -> hookMethod("postRestart", actor).addParameter(RuntimeTypes.THROWABLE, "cause");
+                case ON_CHILD_FAILURE -> beginChildFailed(actor, dispatch);
+            };
+            dispatch.addMethod(call(actor, each, method));
         }
     }
 
@@ -44,17 +40,12 @@ final class HookWriter {
     //         throws Throwable {
     //     return actor.decide(child, cause);
     // }
-    private static void addChildFailed(ActorModel actor, Hook hook, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(SourceFile.overriding("decidesChildFailures", TypeName.BOOLEAN)
-                .addStatement("return true")
-                .build());
-        dispatch.addMethod(call(
-                actor,
-                hook,
-                hookMethod("childFailed", actor)
-                        .returns(RuntimeTypes.DIRECTIVE)
-                        .addParameter(RuntimeTypes.ACTOR_REF, "child")
-                        .addParameter(RuntimeTypes.THROWABLE, "cause")));
+    private static MethodSpec.Builder beginChildFailed(ActorModel actor, TypeSpec.Builder dispatch) {
+        dispatch.addMethod(getter("decidesChildFailures", TypeName.BOOLEAN, "true"));
+        return hookMethod("childFailed", actor)
+                .returns(RuntimeTypes.DIRECTIVE)
+                .addParameter(RuntimeTypes.ACTOR_REF, "child")
+                .addParameter(RuntimeTypes.THROWABLE, "cause");
     }
 
     // @Override
@@ -62,9 +53,7 @@ final class HookWriter {
     //     actor.begin((CartContext) context);
     // }
     private static MethodSpec.Builder hookMethod(String name, ActorModel actor) {
-        return SourceFile.overriding(name)
-                .addException(RuntimeTypes.THROWABLE)
-                .addParameter(actor.declaration().name(), "actor");
+        return SourceFile.overriding(name).addException(RuntimeTypes.THROWABLE).addParameter(actor.name(), "actor");
     }
 
     private static MethodSpec call(ActorModel actor, Hook hook, MethodSpec.Builder method) {

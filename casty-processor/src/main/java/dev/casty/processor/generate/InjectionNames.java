@@ -25,7 +25,7 @@ final class InjectionNames {
         }
     }
 
-    private InjectionNames(ActorModel actor) {
+    InjectionNames(ActorModel actor) {
         var names = new NameAllocator();
         BehaviorNames.RESERVED.forEach(names::newName);
         BehaviorNames.of(actor).forEach(each -> names.newName(each.constant()));
@@ -43,10 +43,6 @@ final class InjectionNames {
         actor.constructors().stream()
                 .filter(each -> !each.providedParameters().isEmpty())
                 .forEach(each -> signatures.put(names.newName("CONSTRUCTOR"), each));
-    }
-
-    static InjectionNames of(ActorModel actor) {
-        return new InjectionNames(actor);
     }
 
     /** Returns the provided parameters, by the name of their constant. */

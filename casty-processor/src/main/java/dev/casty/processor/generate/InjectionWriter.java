@@ -1,19 +1,19 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.TypeVariableName;
 import com.palantir.javapoet.WildcardTypeName;
-import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
@@ -34,7 +34,7 @@ final class InjectionWriter {
 
     private InjectionWriter(ActorModel actor) {
         this.actor = actor;
-        names = InjectionNames.of(actor);
+        names = new InjectionNames(actor);
     }
 
     static void emit(ActorModel actor, TypeSpec.Builder dispatch) {
@@ -66,7 +66,7 @@ final class InjectionWriter {
                 .initializer(
                         "$T.of($T.class, $T.of($L), $L)",
                         ACTOR_CONSTRUCTOR,
-                        actor.declaration().name(),
+                        actor.name(),
                         List.class,
                         parameterNames,
                         parameterTypes)
@@ -92,13 +92,12 @@ final class InjectionWriter {
     //     return List.of(CONSTRUCTOR);
     // }
     private MethodSpec injectedConstructors() {
-        return SourceFile.overriding(
-                        "injectedConstructors", ParameterizedTypeName.get(ClassName.get(List.class), ACTOR_CONSTRUCTOR))
-                .addStatement(
-                        "return $T.of($L)",
-                        List.class,
-                        String.join(", ", names.signatures().keySet()))
-                .build();
+        return getter(
+                "injectedConstructors",
+                ParameterizedTypeName.get(ClassName.get(List.class), ACTOR_CONSTRUCTOR),
+                "$T.of($L)",
+                List.class,
+                String.join(", ", names.signatures().keySet()));
     }
 
     // private static final Requirement<Bank> BANK = new Requirement<>("Payment", "bank", Bank.class, "", false);
@@ -107,7 +106,7 @@ final class InjectionWriter {
                 .initializer(
                         "new $T<>($S, $S, $L, $S, $L)",
                         RuntimeTypes.REQUIREMENT,
-                        actor.declaration().label(),
+                        actor.label(),
                         provision.parameter().name(),
                         type(provision.type()),
                         provision.name(),
@@ -117,8 +116,7 @@ final class InjectionWriter {
 
     // Bank.class
     // GenericType.of(Repository.class, Cart.class)
-    private static CodeBlock type(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private static CodeBlock type(TypeName type) {
         if (type instanceof ParameterizedTypeName generic) {
             var arguments = commaSeparated(generic.typeArguments(), InjectionWriter::type);
             return CodeBlock.of("$T.of($T.class, $L)", RuntimeTypes.GENERIC_TYPE, generic.rawType(), arguments);
@@ -134,7 +132,7 @@ final class InjectionWriter {
                             RuntimeTypes.GENERIC_TYPE,
                             type(wildcard.lowerBounds().get(0)));
         }
-        return CodeBlock.of("$T.class", type instanceof ArrayTypeName ? Erasure.of(type) : type);
+        return CodeBlock.of("$T.class", type instanceof ArrayTypeName ? TypeNames.erased(type) : type);
     }
 
     // @Override
@@ -142,43 +140,37 @@ final class InjectionWriter {
     //     return List.of(BANK);
     // }
     private static MethodSpec requirements(List<String> constants) {
-        return SourceFile.overriding(
-                        "requirements",
-                        ParameterizedTypeName.get(
-                                ClassName.get(List.class),
-                                ParameterizedTypeName.get(RuntimeTypes.REQUIREMENT, RuntimeTypes.any())))
-                .addStatement("return $T.of($L)", List.class, String.join(", ", constants))
-                .build();
+        return getter(
+                "requirements",
+                ParameterizedTypeName.get(
+                        ClassName.get(List.class),
+                        ParameterizedTypeName.get(RuntimeTypes.REQUIREMENT, RuntimeTypes.any())),
+                "$T.of($L)",
+                List.class,
+                String.join(", ", constants));
     }
 
     // static ActorFactory<Payment> make(String account) {
     //     return ProvidedFactory.of(CONSTRUCTOR, given -> new Payment(account, given.get(BANK)), BANK);
     // }
     private MethodSpec factoryMethod(String signature, Constructor constructor) {
-        var given = givenName(constructor);
+        var given = MemberNames.locals(constructor).newName("given");
         var arguments = commaSeparated(constructor.parameters(), each -> argument(each, constructor, given));
         var constants = constructor.providedParameters().stream().map(names::of).collect(Collectors.joining(", "));
         var method = MethodSpec.methodBuilder("make")
                 .addModifiers(Modifier.STATIC)
                 .addTypeVariables(constructor.typeVariables())
-                .returns(ParameterizedTypeName.get(
-                        RuntimeTypes.ACTOR_FACTORY, actor.declaration().name()));
+                .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_FACTORY, actor.name()));
         constructor.arguments().forEach(each -> method.addParameter(each.type(), each.name()));
         return method.addStatement(
                         "return $T.of($L, $L -> new $T($L), $L)",
                         RuntimeTypes.PROVIDED_FACTORY,
                         signature,
                         given,
-                        actor.declaration().name(),
+                        actor.name(),
                         arguments,
                         constants)
                 .build();
-    }
-
-    private static String givenName(Constructor constructor) {
-        var taken = new NameAllocator();
-        constructor.arguments().forEach(each -> taken.newName(each.name()));
-        return taken.newName("given");
     }
 
     private CodeBlock argument(Parameter parameter, Constructor constructor, String given) {
@@ -202,12 +194,12 @@ final class InjectionWriter {
     static CodeBlock factory(ActorModel actor, Constructor constructor) {
         var arguments = constructor.arguments().stream().map(Parameter::name).collect(Collectors.joining(", "));
         return constructor.providedParameters().isEmpty()
-                ? CodeBlock.of("() -> new $T($L)", actor.declaration().name(), arguments)
+                ? CodeBlock.of("() -> new $T($L)", actor.name(), arguments)
                 : CodeBlock.of("$T.make($L)", actor.dispatch().name(), arguments);
     }
 
     /** Returns whether the actor has a dependency that every constructor requires. */
     static boolean hasRequiredDependency(ActorModel actor) {
-        return !InjectionNames.of(actor).requiredByAll(actor.constructors()).isEmpty();
+        return !new InjectionNames(actor).requiredByAll(actor.constructors()).isEmpty();
     }
 }

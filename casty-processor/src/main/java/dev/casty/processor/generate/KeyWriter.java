@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -10,9 +11,9 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
-import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.SupervisionModel.Parsed;
@@ -36,14 +37,14 @@ final class KeyWriter {
 
     private final ActorModel actor;
     private final Constructor constructor;
-    private final NameAllocator names = new NameAllocator();
+    private final NameAllocator names;
     private final String system;
     private final String arguments;
 
     private KeyWriter(ActorModel actor) {
         this.actor = actor;
         constructor = actor.constructors().getFirst();
-        constructor.arguments().forEach(each -> names.newName(each.name()));
+        names = MemberNames.locals(constructor);
         system = names.newName("system");
         arguments = constructor.arguments().stream().map(Parameter::name).collect(Collectors.joining(", "));
     }
@@ -65,27 +66,21 @@ final class KeyWriter {
                         "new $T<>(this, $S, $L, $T.ofMillis($LL), key -> $T.spec($L))",
                         KEY_TYPE,
                         keyed.prefix().value(),
-                        actor.keyParts().stream().flatMap(KeyShape.Part::leaves).count(),
+                        actor.keyLeaves().count(),
                         RuntimeTypes.DURATION,
                         idle.duration().toMillis(),
                         actor.ref().name(),
                         read(actor.keyParts()))
                 .build());
-        dispatch.addMethod(SourceFile.overriding("key", type)
-                .addStatement("return keyType")
-                .build());
+        dispatch.addMethod(getter("key", type, "keyType"));
         if (actor.isStateless()) {
-            dispatch.addMethod(SourceFile.overriding("isStateless", TypeName.BOOLEAN)
-                    .addStatement("return true")
-                    .build());
+            dispatch.addMethod(getter("isStateless", TypeName.BOOLEAN, "true"));
         }
     }
 
     private static boolean isParsable(ActorModel actor) {
         return !actor.constructors().isEmpty()
-                && actor.keyParts().stream()
-                        .flatMap(KeyShape.Part::leaves)
-                        .noneMatch(each -> each.shape() instanceof KeyShape.Unsupported);
+                && actor.keyLeaves().noneMatch(each -> each.shape() instanceof KeyShape.Unsupported);
     }
 
     static CodeBlock read(List<KeyShape.Part> parts) {
@@ -181,7 +176,7 @@ final class KeyWriter {
                 .filter(each -> !each.type().isPrimitive())
                 .forEach(each ->
                         method.addStatement("$T.requireNonNull($L, $S)", Objects.class, each.name(), each.name()));
-        var parts = actor.keyParts().stream().flatMap(KeyShape.Part::leaves).map(KeyWriter::write);
+        var parts = actor.keyLeaves().map(KeyWriter::write);
         return method.addCode("return $L.name()$L.build();\n", descriptor(), parts.collect(CodeBlock.joining("")))
                 .build();
     }

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -43,10 +45,12 @@ final class LimitWriter {
                 .endControlFlow());
         dispatch.addMethod(method.addStatement("return null").build());
         var all = limits.values().stream().map(LimitWriter::settings).distinct().collect(CodeBlock.joining(",$W"));
-        dispatch.addMethod(
-                SourceFile.overriding("limits", ParameterizedTypeName.get(ClassName.get(List.class), SETTINGS))
-                        .addStatement("return $T.of($L)", List.class, all)
-                        .build());
+        dispatch.addMethod(getter(
+                "limits",
+                ParameterizedTypeName.get(ClassName.get(List.class), SETTINGS),
+                "$T.of($L)",
+                List.class,
+                all));
     }
 
     private static CodeBlock settings(LimitModel limit) {

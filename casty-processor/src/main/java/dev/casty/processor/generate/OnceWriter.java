@@ -3,18 +3,12 @@ package dev.casty.processor.generate;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterSpec;
-import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MemberNames;
-import dev.casty.processor.generate.output.MethodModifiers;
-import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Message;
-import java.util.List;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -24,9 +18,6 @@ import javax.lang.model.element.Modifier;
  */
 final class OnceWriter {
     private static final ClassName KEY = ClassName.get("dev.casty.spi", "OnceKey");
-
-    private static final ParameterSpec TIMEOUT =
-            ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
 
     private final ActorModel actor;
     private final ClassName blockingName;
@@ -89,7 +80,8 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC)
                 .addField(KEY, "key", Modifier.FINAL)
                 .addMethod(constructor().addStatement("this.key = key").build());
-        storable(actor).forEach(each -> type.addMethod(ask(each, List.of())).addMethod(ask(each, List.of(TIMEOUT))));
+        var ref = CodeBlock.of("$T.this", actor.ref().name());
+        asks().forEach(each -> type.addMethods(each.ask(each.generic(ref, "askFor"))));
         return type.build();
     }
 
@@ -104,8 +96,7 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .superclass(blockingName)
                 .addMethod(constructor().addStatement("super(key)").build());
-        storable(actor)
-                .forEach(each -> type.addMethod(askAsync(each, List.of())).addMethod(askAsync(each, List.of(TIMEOUT))));
+        asks().forEach(each -> type.addMethods(each.askAsync(CodeBlock.of("askLater"))));
         return type.build();
     }
 
@@ -121,38 +112,7 @@ final class OnceWriter {
                         && (each.reply().equals(TypeName.VOID) || check.isSerializable(each.reply())));
     }
 
-    private MethodSpec ask(Message message, List<ParameterSpec> timeout) {
-        return method("ask", message, timeout)
-                .returns(message.reply())
-                .addStatement(askFor(message.reply(), arguments(timeout)))
-                .build();
-    }
-
-    private CodeBlock askFor(TypeName reply, String arguments) {
-        if (reply.equals(TypeName.VOID)) {
-            return CodeBlock.of("askFor($L)", arguments);
-        }
-        return reply.isPrimitive()
-                ? CodeBlock.of("return $T.this.<$T>askFor($L)", actor.ref().name(), reply.box(), arguments)
-                : CodeBlock.of("return askFor($L)", arguments);
-    }
-
-    private MethodSpec askAsync(Message message, List<ParameterSpec> timeout) {
-        return method("askAsync", message, timeout)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
-                .addStatement("return askLater($L)", arguments(timeout))
-                .build();
-    }
-
-    private MethodSpec.Builder method(String name, Message message, List<ParameterSpec> timeout) {
-        var visibility = message.visibility().narrower(message.replyVisibility());
-        return MethodSpec.methodBuilder(name)
-                .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
-                .addParameter(message.type(), "message")
-                .addParameters(timeout);
-    }
-
-    private static String arguments(List<ParameterSpec> timeout) {
-        return timeout.isEmpty() ? "key.with(message)" : "key.with(message), timeout";
+    private Stream<AskWriter> asks() {
+        return storable(actor).map(each -> new AskWriter(actor.declaration(), each, "key.with(message)"));
     }
 }

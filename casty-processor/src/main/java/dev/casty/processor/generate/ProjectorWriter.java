@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -51,25 +52,21 @@ public final class ProjectorWriter {
                         .addStatement(
                                 "this.projection = $T.requireNonNull(projection, $S)", Objects.class, "projection")
                         .build())
-                .addMethod(SourceFile.overriding(
-                                "projectionClass",
-                                ParameterizedTypeName.get(ClassName.get(Class.class), RuntimeTypes.any()))
-                        .addStatement("return $T.class", owner)
-                        .build())
+                .addMethod(getter(
+                        "projectionClass",
+                        ParameterizedTypeName.get(ClassName.get(Class.class), RuntimeTypes.any()),
+                        "$T.class",
+                        owner))
                 .addMethod(handledEvents(projection))
                 .addMethod(handle(projection));
         if (!projection.partitionBy().isEmpty()) {
-            type.addMethod(SourceFile.overriding("partitionBy", STRING)
-                    .addStatement("return $S", projection.partitionBy())
-                    .build());
+            type.addMethod(getter("partitionBy", STRING, "$S", projection.partitionBy()));
         }
         if (projection.hasNamedKey()) {
             type.addMethod(partitionKey(projection));
         }
         if (projection.batchSize() != ProjectionModel.MAX_BATCH_SIZE) {
-            type.addMethod(SourceFile.overriding("batchSize", TypeName.INT)
-                    .addStatement("return $L", projection.batchSize())
-                    .build());
+            type.addMethod(getter("batchSize", TypeName.INT, "$L", projection.batchSize()));
         }
         projection
                 .resets()
@@ -88,9 +85,8 @@ public final class ProjectorWriter {
                 .filter(each -> !each.handlers().isEmpty())
                 .map(each -> CodeBlock.of("$S", each.stableName()))
                 .collect(CodeBlock.joining(",$W"));
-        return SourceFile.overriding("handledEvents", ParameterizedTypeName.get(List.class, String.class))
-                .addStatement("return $T.of($L)", List.class, names)
-                .build();
+        return getter(
+                "handledEvents", ParameterizedTypeName.get(List.class, String.class), "$T.of($L)", List.class, names);
     }
 
     // if (logged.event() instanceof Paid event) { projection.paid(narrow(logged, event), connection.get()); return; }

@@ -3,20 +3,18 @@ package dev.casty.processor.generate;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Message;
 import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.MessageKind;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,9 +42,7 @@ final class RefWriter {
     static JavaFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.visibleClassBuilder(actor.ref().name())
-                .addJavadoc(
-                        "A reference to a {@link $T} actor, with typed methods to send and ask.\n",
-                        actor.declaration().name())
+                .addJavadoc("A reference to a {@link $T} actor, with typed methods to send and ask.\n", actor.name())
                 .superclass(RuntimeTypes.GENERATED_REF);
         soleSealedType(actor)
                 .ifPresent(
@@ -60,8 +56,8 @@ final class RefWriter {
         var members = actor.protocol().members();
         return members.size() == 1 && members.get(0).kind() == MessageKind.SEALED
                 ? actor.protocol().supertypes().stream()
-                        .filter(each ->
-                                each.name().equals(Erasure.of(members.get(0).type())))
+                        .filter(each -> each.name()
+                                .equals(TypeNames.erased(members.get(0).type())))
                         .findFirst()
                 : Optional.empty();
     }
@@ -87,7 +83,7 @@ final class RefWriter {
     //             CartDispatch.TYPE, () -> new Cart(userId), out -> CartDispatch.packArguments(out, userId));
     // }
     private static MethodSpec spec(ActorModel actor, Constructor constructor) {
-        var actorClass = actor.declaration().name();
+        var actorClass = actor.name();
         var method = MethodSpec.methodBuilder("spec")
                 .addJavadoc(
                         "Returns a spec for a {@link $T} with these arguments, to pass to {@code actor(...)}.\n",
@@ -123,7 +119,7 @@ final class RefWriter {
                 .parameters()
                 .getLast()
                 .type()
-                .equals(Erasure.of(constructor.parameters().getLast().type()))) {
+                .equals(TypeNames.erased(constructor.parameters().getLast().type()))) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
         }
     }
@@ -165,7 +161,7 @@ final class RefWriter {
     private static void addSendsOfSupertypes(ActorModel actor, TypeSpec.Builder ref) {
         var overridden = soleSealedType(actor);
         for (var each : actor.protocol().supertypes()) {
-            if (overridden.isPresent() && overridden.get().equals(each)) {
+            if (overridden.equals(Optional.of(each))) {
                 ref.addMethod(send(each.type(), Modifier.PUBLIC)
                         .addAnnotation(Override.class)
                         .build());
@@ -182,18 +178,11 @@ final class RefWriter {
         for (var message : actor.protocol().messages()) {
             var sendModifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility());
             ref.addMethod(send(message.type(), sendModifiers).build());
-            var modifiers = MethodModifiers.method(
-                    actor.declaration().effectiveVisibility(),
-                    message.visibility().narrower(message.replyVisibility()));
-            ref.addMethod(ask(message, modifiers, List.of()));
-            ref.addMethod(ask(message, modifiers, List.of(TIMEOUT)));
-            ref.addMethod(askAsync(message, modifiers, List.of()));
-            ref.addMethod(askAsync(message, modifiers, List.of(TIMEOUT)));
+            var asks = new AskWriter(actor.declaration(), message, "message");
+            ref.addMethods(asks.ask(asks.generic(CodeBlock.of("this"), "askFor")));
+            ref.addMethods(asks.askAsync(CodeBlock.of("askLater")));
         }
     }
-
-    private static final ParameterSpec TIMEOUT =
-            ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
 
     // public void send(CartMessage.AddItem message) {
     //     tell(message);
@@ -203,44 +192,5 @@ final class RefWriter {
                 .addModifiers(modifiers)
                 .addParameter(type, "message")
                 .addStatement("tell(message)");
-    }
-
-    // public double ask(CartMessage.GetTotal message, Duration timeout) {
-    //     return this.<Double>askFor(message, timeout);
-    // }
-    private static MethodSpec ask(Message message, Modifier[] modifiers, List<ParameterSpec> timeout) {
-        return MethodSpec.methodBuilder("ask")
-                .addModifiers(modifiers)
-                .returns(message.reply())
-                .addParameter(message.type(), "message")
-                .addParameters(timeout)
-                .addStatement(askFor(message.reply(), arguments(timeout)))
-                .build();
-    }
-
-    private static CodeBlock askFor(TypeName reply, String arguments) {
-        if (reply.equals(TypeName.VOID)) {
-            return CodeBlock.of("askFor($L)", arguments);
-        }
-        return reply.isPrimitive()
-                ? CodeBlock.of("return this.<$T>askFor($L)", reply.box(), arguments)
-                : CodeBlock.of("return askFor($L)", arguments);
-    }
-
-    // public CompletableFuture<Double> askAsync(CartMessage.GetTotal message, Duration timeout) {
-    //     return askLater(message, timeout);
-    // }
-    private static MethodSpec askAsync(Message message, Modifier[] modifiers, List<ParameterSpec> timeout) {
-        return MethodSpec.methodBuilder("askAsync")
-                .addModifiers(modifiers)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
-                .addParameter(message.type(), "message")
-                .addParameters(timeout)
-                .addStatement("return askLater($L)", arguments(timeout))
-                .build();
-    }
-
-    private static String arguments(List<ParameterSpec> timeout) {
-        return timeout.isEmpty() ? "message" : "message, timeout";
     }
 }

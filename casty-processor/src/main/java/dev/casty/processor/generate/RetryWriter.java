@@ -48,9 +48,7 @@ final class RetryWriter {
             var first = messages.getFirst();
             var constant =
                     names.newName(CodecNames.constant(first.handler().method().name()) + "_RETRY");
-            dispatch.addField(SourceFile.constant(RuntimeTypes.RETRY_SETTINGS, constant)
-                    .initializer(settings(first.retry()))
-                    .build());
+            dispatch.addField(SourceFile.constant(RuntimeTypes.RETRY_SETTINGS, constant, settings(first.retry())));
             var numbers =
                     messages.stream().map(each -> String.valueOf(each.number())).collect(joining(", "));
             body.add("case $L -> $L;\n", numbers, constant);
@@ -76,7 +74,7 @@ final class RetryWriter {
     private static NameAllocator constantNames(ActorModel actor) {
         var names = new NameAllocator();
         BehaviorNames.of(actor).forEach(each -> names.newName(each.constant()));
-        InjectionNames.of(actor).all().keySet().forEach(names::newName);
+        new InjectionNames(actor).all().keySet().forEach(names::newName);
         return names;
     }
 

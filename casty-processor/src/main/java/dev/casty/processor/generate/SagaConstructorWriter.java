@@ -72,7 +72,7 @@ final class SagaConstructorWriter {
     private Injected injected(ProvidedParameter provided) {
         var parameter = provided.parameter();
         return new Injected(
-                parameter.type().withoutAnnotations(),
+                parameter.type(),
                 parameter.name(),
                 provided.name(),
                 provided.nullable(),

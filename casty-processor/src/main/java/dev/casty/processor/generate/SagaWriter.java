@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
@@ -245,25 +246,20 @@ public final class SagaWriter {
                                 List.class,
                                 saga.steps().stream().map(this::describe).collect(CodeBlock.joining(",\n")))
                         .build())
-                .addMethod(getter("sagaProgress", PROGRESS, CodeBlock.of("sagaProgress"))
-                        .build())
+                .addMethod(getter("sagaProgress", PROGRESS, "sagaProgress"))
                 .addMethod(SourceFile.overriding("sagaProgress")
                         .addParameter(PROGRESS, "progress")
                         .addStatement("sagaProgress = progress")
                         .build())
-                .addMethod(getter("sagaUsesStepIds", TypeName.BOOLEAN, CodeBlock.of("$L", usesStepIds))
-                        .build())
-                .addMethod(getter("sagaWaiters", waiters(), CodeBlock.of("sagaWaiters"))
-                        .build())
-                .addMethod(getter(
-                                "sagaTimeout",
-                                ClassName.OBJECT,
-                                CodeBlock.of("new $T(step)", saga.actor().nestedClass("StepTimeout")))
+                .addMethod(getter("sagaUsesStepIds", TypeName.BOOLEAN, "$L", usesStepIds))
+                .addMethod(getter("sagaWaiters", waiters(), "sagaWaiters"))
+                .addMethod(SourceFile.overriding("sagaTimeout", ClassName.OBJECT)
                         .addParameter(String.class, "step")
+                        .addStatement("return new $T(step)", saga.actor().nestedClass("StepTimeout"))
                         .build())
-                .addMethod(getter(
-                                "sagaResult",
-                                result,
+                .addMethod(SourceFile.overriding("sagaResult", result)
+                        .addStatement(
+                                "return $L",
                                 saga.ends().stream()
                                         .map(this::call)
                                         .findFirst()
@@ -273,11 +269,8 @@ public final class SagaWriter {
                                         ? List.of()
                                         : List.of(ClassName.get(Exception.class)))
                         .build())
-                .addMethod(getter(
-                                "sagaInterceptor",
-                                SagaConstructorWriter.INTERCEPTOR,
-                                CodeBlock.of("sagaInterceptor.orElse(null)"))
-                        .build());
+                .addMethod(
+                        getter("sagaInterceptor", SagaConstructorWriter.INTERCEPTOR, "sagaInterceptor.orElse(null)"));
     }
 
     // @Override
@@ -286,13 +279,8 @@ public final class SagaWriter {
     // }
     private void addStatusMethods() {
         for (var name : saga.statusMethods()) {
-            type.addMethod(getter(name, STATUS, CodeBlock.of("$T.statusOf(sagaProgress)", PROGRESS))
-                    .build());
+            type.addMethod(getter(name, STATUS, "$T.statusOf(sagaProgress)", PROGRESS));
         }
-    }
-
-    private static MethodSpec.Builder getter(String name, TypeName returned, CodeBlock value) {
-        return SourceFile.overriding(name, returned).addStatement("return $L", value);
     }
 
     // SagaStep.step("car", new RunCar(), (id, body) -> this.car(id)).undo(new UndoCar(), (id, body) ->

@@ -33,7 +33,7 @@ final class SchemaDescriptionWriter {
 
     static Resource write(ActorModel actor) {
         var writer = new SchemaDescriptionWriter(actor);
-        var name = actor.declaration().name().reflectionName();
+        var name = actor.name().reflectionName();
         writer.line(0, "actor " + name);
         writer.state();
         writer.messages();
@@ -95,7 +95,7 @@ final class SchemaDescriptionWriter {
     }
 
     private static String plain(TypeName type) {
-        return type.withoutAnnotations().toString();
+        return type.toString();
     }
 
     // messages

@@ -3,9 +3,7 @@ package dev.casty.processor.generate;
 import com.palantir.javapoet.CodeBlock;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.SupervisionModel.DurationText;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Supervised;
-import java.time.Duration;
 import java.util.Locale;
 
 /** Generates the expression that builds a {@code Supervision} from a {@code @Supervised} annotation. */
@@ -26,7 +24,7 @@ final class SupervisionWriter {
                         supervised.strategy().toLowerCase(Locale.ROOT))
                 .add("\n.maxRestarts($L)", supervised.maxRestarts().value())
                 .add("\n.within($L)", duration(supervised.within().value()));
-        if (!of(supervised.max().value()).isZero()) {
+        if (!supervised.max().value().duration().isZero()) {
             code.add(
                             "\n.backoff($L, $L, $L)",
                             duration(supervised.initial().value()),
@@ -42,7 +40,7 @@ final class SupervisionWriter {
 
     // Duration.ofSeconds(60)
     static CodeBlock duration(DurationText span) {
-        var duration = of(span);
+        var duration = span.duration();
         return duration.toMillisPart() == 0
                 ? CodeBlock.of("$T.ofSeconds($L)", RuntimeTypes.DURATION, literal(duration.toSeconds()))
                 : CodeBlock.of("$T.ofMillis($L)", RuntimeTypes.DURATION, literal(duration.toMillis()));
@@ -50,9 +48,5 @@ final class SupervisionWriter {
 
     private static String literal(long number) {
         return number > Integer.MAX_VALUE ? number + "L" : Long.toString(number);
-    }
-
-    private static Duration of(DurationText span) {
-        return span instanceof Parsed parsed ? parsed.duration() : Duration.ZERO;
     }
 }

@@ -3,10 +3,8 @@ package dev.casty.processor.generate;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.MemberNames;
-import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.KeyModel;
@@ -60,39 +58,17 @@ final class TransactionWriter {
                         .addParameter(TRANSACTION, "transaction")
                         .addStatement("this.transaction = transaction")
                         .build());
+        var ref = CodeBlock.of("$T.this", actor.ref().name());
         OnceWriter.storable(actor)
                 .filter(each -> isAnsweredAtOnce(actor, each))
-                .forEach(each -> type.addMethod(ask(actor, each)));
+                .map(each -> new AskWriter(actor.declaration(), each, "transaction, message"))
+                .forEach(each -> type.addMethod(each.askWithoutTimeout(each.generic(ref, "askIn"))));
         return type.build();
     }
 
     private static boolean isAnsweredAtOnce(ActorModel actor, Message message) {
-        return actor.allCases()
-                .filter(each -> each.message().name().equals(message.name()))
-                .flatMap(each -> each.handled().stream())
+        return actor.handlersOf(message)
                 .map(each -> each.handler().reply())
                 .noneMatch(each -> each instanceof Reply.Stage || each instanceof Reply.ViaReplyTo);
-    }
-
-    private static MethodSpec ask(ActorModel actor, Message message) {
-        var visibility = message.visibility().narrower(message.replyVisibility());
-        return MethodSpec.methodBuilder("ask")
-                .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
-                .returns(message.reply())
-                .addParameter(message.type(), "message")
-                .addStatement(askIn(actor, message.reply()))
-                .build();
-    }
-
-    private static CodeBlock askIn(ActorModel actor, TypeName reply) {
-        if (reply.equals(TypeName.VOID)) {
-            return CodeBlock.of("askIn(transaction, message)");
-        }
-        return reply.isPrimitive()
-                ? CodeBlock.of(
-                        "return $T.this.<$T>askIn(transaction, message)",
-                        actor.ref().name(),
-                        reply.box())
-                : CodeBlock.of("return askIn(transaction, message)");
     }
 }

@@ -11,7 +11,6 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.TypeVariableName;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
@@ -136,7 +135,7 @@ final class UnionRefWriter {
                 .addModifiers(Modifier.STATIC)
                 .returns(union.ref().name());
         fields.forEach(each -> factory.addParameter(each.type(), each.name()));
-        type.addMethod(factory.addStatement("return new $T($L)", union.ref().name(), fieldNames(", "))
+        type.addMethod(factory.addStatement("return new $T($L)", union.ref().name(), fieldNames())
                 .build());
     }
 
@@ -171,8 +170,8 @@ final class UnionRefWriter {
                 .build());
     }
 
-    private String fieldNames(String separator) {
-        return fields.stream().map(Field::name).collect(Collectors.joining(separator));
+    private String fieldNames() {
+        return fields.stream().map(Field::name).collect(Collectors.joining(", "));
     }
 
     // @Override
@@ -185,7 +184,7 @@ final class UnionRefWriter {
         type.addMethod(
                 fields.stream().anyMatch(Field::isUnion)
                         ? flattened(method).build()
-                        : method.addStatement("return $T.of($L)", RuntimeTypes.LIST, fieldNames(", "))
+                        : method.addStatement("return $T.of($L)", RuntimeTypes.LIST, fieldNames())
                                 .build());
     }
 
@@ -278,17 +277,20 @@ final class UnionRefWriter {
         return ErrorRecovery.isAccessibleFrom(union.declaration().name().packageName(), name, visibility);
     }
 
+    // public double ask(Metrics.Sum message, Duration timeout) {
+    //     return metrics.ask(message, timeout);
+    // }
+    //
+    // public CompletableFuture<Double> askAsync(Metrics.Sum message, Duration timeout) {
+    //     return metrics.askAsync(message, timeout);
+    // }
     private void addMessage(Field field, Message message, TypeSpec.Builder type) {
         type.addMethod(send(field, message.type(), message.visibility()));
-        if (!isReplyAccessible(message)) {
-            return;
+        if (isReplyAccessible(message)) {
+            var asks = new AskWriter(union.declaration(), message, "message");
+            type.addMethods(asks.ask(CodeBlock.of("$L.ask", field.name())));
+            type.addMethods(asks.askAsync(CodeBlock.of("$L.askAsync", field.name())));
         }
-        var modifiers = MethodModifiers.method(
-                union.declaration().effectiveVisibility(), message.visibility().narrower(message.replyVisibility()));
-        type.addMethod(ask(field, message, modifiers, false));
-        type.addMethod(ask(field, message, modifiers, true));
-        type.addMethod(askAsync(field, message, modifiers, false));
-        type.addMethod(askAsync(field, message, modifiers, true));
     }
 
     private boolean isReplyAccessible(Message message) {
@@ -307,36 +309,5 @@ final class UnionRefWriter {
                 .addParameter(type, "message")
                 .addStatement("$L.send(message)", field.name())
                 .build();
-    }
-
-    // public double ask(Metrics.Sum message, Duration timeout) {
-    //     return metrics.ask(message, timeout);
-    // }
-    private static MethodSpec ask(Field field, Message message, Modifier[] modifiers, boolean timeout) {
-        var isVoid = message.reply().equals(TypeName.VOID);
-        return askBuilder("ask", message, modifiers, timeout)
-                .returns(message.reply())
-                .addStatement(
-                        CodeBlock.of(isVoid ? "$L.ask($L)" : "return $L.ask($L)", field.name(), arguments(timeout)))
-                .build();
-    }
-
-    // public CompletableFuture<Double> askAsync(Metrics.Sum message, Duration timeout) {
-    //     return metrics.askAsync(message, timeout);
-    // }
-    private static MethodSpec askAsync(Field field, Message message, Modifier[] modifiers, boolean timeout) {
-        return askBuilder("askAsync", message, modifiers, timeout)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
-                .addStatement("return $L.askAsync($L)", field.name(), arguments(timeout))
-                .build();
-    }
-
-    private static MethodSpec.Builder askBuilder(String name, Message message, Modifier[] modifiers, boolean timeout) {
-        var method = MethodSpec.methodBuilder(name).addModifiers(modifiers).addParameter(message.type(), "message");
-        return timeout ? method.addParameter(RuntimeTypes.DURATION, "timeout") : method;
-    }
-
-    private static String arguments(boolean timeout) {
-        return timeout ? "message, timeout" : "message";
     }
 }

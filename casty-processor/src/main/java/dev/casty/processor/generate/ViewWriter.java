@@ -62,13 +62,13 @@ final class ViewWriter {
 
     // final ViewType<Customer, Row> view = new ViewType<Customer, Row>("customer", 1, ViewColumn.of(...)) { ... };
     private void addDescriptor(TypeSpec.Builder dispatch) {
-        var type = ParameterizedTypeName.get(VIEW_TYPE, actor.declaration().name(), row);
+        var type = ParameterizedTypeName.get(VIEW_TYPE, actor.name(), row);
         var columns = view.columns().stream().map(ViewWriter::column).collect(CodeBlock.joining(",\n"));
         var descriptor = TypeSpec.anonymousClassBuilder(
                         "$S, $L,\n$L", ((KeyModel.Keyed) actor.key()).prefix().value(), view.version(), columns)
                 .superclass(type)
                 .addMethod(SourceFile.overriding("rowOf", row)
-                        .addParameter(actor.declaration().name(), "actor")
+                        .addParameter(actor.name(), "actor")
                         .addException(Exception.class)
                         .addStatement(
                                 "return actor.$L()$L", view.method().name(), view.isOptional() ? ".orElse(null)" : "")

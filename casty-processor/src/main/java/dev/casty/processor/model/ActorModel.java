@@ -1,5 +1,6 @@
 package dev.casty.processor.model;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.AmbiguousName;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
@@ -80,6 +81,14 @@ public record ActorModel(
         kotlinProblems = List.copyOf(kotlinProblems);
     }
 
+    public ClassName name() {
+        return declaration.name();
+    }
+
+    public String label() {
+        return declaration.label();
+    }
+
     /** Returns a formatter for type names as seen from the actor class. */
     public TypeFormatter formatter() {
         return new TypeFormatter(declaration.name());
@@ -103,6 +112,22 @@ public record ActorModel(
     /** Returns the handler selections of all behaviors. */
     public Stream<BehaviorModel.Case> allCases() {
         return allBehaviors().flatMap(each -> each.cases().stream());
+    }
+
+    /** Returns the handlers that are selected for a message, in all behaviors. */
+    public Stream<BehaviorModel.Handled> handlersOf(Message message) {
+        return allCases()
+                .filter(each -> each.message().name().equals(message.name()))
+                .flatMap(each -> each.handled().stream());
+    }
+
+    public Stream<ProvidedParameter> providedParameters() {
+        return constructors.stream().flatMap(each -> each.providedParameters().stream());
+    }
+
+    /** Returns the version of the state, which is 1 if the actor is not durable. */
+    public int stateVersion() {
+        return durability instanceof Durability.Durable durable ? durable.version() : 1;
     }
 
     /** Returns the constructors that are not private. */
@@ -154,11 +179,9 @@ public record ActorModel(
 
     /** A final field that isn't named after its parameter is recognized by its type. */
     private boolean isInjected(Durability.Field field) {
-        return constructors.stream()
-                .flatMap(each -> each.providedParameters().stream())
+        return providedParameters()
                 .map(ProvidedParameter::parameter)
-                .filter(each ->
-                        each.type().withoutAnnotations().equals(field.type().withoutAnnotations()))
+                .filter(each -> each.type().equals(field.type()))
                 .anyMatch(each ->
                         each.name().equals(field.name()) || field.isFinal() && !JdkTypes.isCollection(field.type()));
     }
@@ -175,5 +198,10 @@ public record ActorModel(
                 .flatMap(each -> each.arguments().stream())
                 .map(each -> KeyShape.of(each.name(), each.type(), types))
                 .toList();
+    }
+
+    /** Returns the parts of the key, with each record replaced by its components. */
+    public Stream<KeyShape.Part> keyLeaves() {
+        return keyParts().stream().flatMap(KeyShape.Part::leaves);
     }
 }

@@ -48,8 +48,7 @@ public record CallModel(
                 return Optional.empty();
             }
             var type = TypeNames.erased(
-                            method.parameters(Parameter.Role.MESSAGE).get(0).type())
-                    .withoutAnnotations();
+                    method.parameters(Parameter.Role.MESSAGE).get(0).type());
             return receiver.messages().stream()
                     .filter(each -> each.name().equals(type))
                     .findFirst();

@@ -1,6 +1,7 @@
 package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeNames;
@@ -30,6 +31,16 @@ public record Handler(
         return method.parameters(Parameter.Role.MESSAGE);
     }
 
+    /** Returns whether the handler has exactly one message parameter, whose type can be a message. */
+    public boolean hasValidMessage() {
+        return messages().size() == 1 && messages().get(0).kind().isMessage();
+    }
+
+    /** Returns the type of the message parameter, which must exist. */
+    public TypeName messageType() {
+        return messages().get(0).type();
+    }
+
     /** Returns the method name with the message type, such as {@code closed(CartMessage)}. */
     public String label() {
         return method.name()
@@ -41,8 +52,7 @@ public record Handler(
     /** Returns whether generated code can call the handler. */
     public boolean callable() {
         return method.callable()
-                && messages().size() == 1
-                && messages().get(0).kind().isMessage()
+                && hasValidMessage()
                 && method.parameters().stream().allMatch(Handler::isSupported);
     }
 

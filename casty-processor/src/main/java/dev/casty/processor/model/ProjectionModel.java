@@ -74,6 +74,6 @@ public record ProjectionModel(
     }
 
     public static boolean isConnection(Parameter parameter) {
-        return parameter.type().withoutAnnotations().equals(CONNECTION);
+        return parameter.type().equals(CONNECTION);
     }
 }

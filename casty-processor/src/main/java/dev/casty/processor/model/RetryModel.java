@@ -2,7 +2,6 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SupervisionModel.DurationText;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import java.time.Duration;
@@ -50,7 +49,7 @@ public record RetryModel(List<Value<Setting>> settings, Origin origin) {
 
         /** The parsed value, or zero if it is malformed. */
         public Duration duration() {
-            return span instanceof Parsed parsed ? parsed.duration() : Duration.ZERO;
+            return span.duration();
         }
     }
 

@@ -36,6 +36,11 @@ public sealed interface SupervisionModel {
     /** A duration string in an annotation, such as {@code "1m30s"}. */
     sealed interface DurationText {
         String text();
+
+        /** Returns the duration, or zero if the text is malformed. */
+        default Duration duration() {
+            return Duration.ZERO;
+        }
     }
 
     record Parsed(String text, Duration duration) implements DurationText {}

@@ -39,7 +39,9 @@ public record UnionModel(
         Origin origin();
 
         /** Returns the actors that this member stands for. */
-        Stream<ActorModel> actors();
+        default Stream<ActorModel> actors() {
+            return Stream.empty();
+        }
     }
 
     public record ActorMember(ActorModel actor, Origin origin) implements Member {
@@ -57,20 +59,10 @@ public record UnionModel(
     }
 
     /** A union that contains the enclosing union, which is an error. */
-    public record Circular(TypeName type, Origin origin) implements Member {
-        @Override
-        public Stream<ActorModel> actors() {
-            return Stream.empty();
-        }
-    }
+    public record Circular(TypeName type, Origin origin) implements Member {}
 
     /** A type that is neither an actor nor a union, which is an error. */
-    public record InvalidMember(TypeName type, Origin origin) implements Member {
-        @Override
-        public Stream<ActorModel> actors() {
-            return Stream.empty();
-        }
-    }
+    public record InvalidMember(TypeName type, Origin origin) implements Member {}
 
     /** Returns the union's actors in order, including those of nested unions. */
     public Stream<ActorModel> actors() {

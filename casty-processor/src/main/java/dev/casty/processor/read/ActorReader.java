@@ -47,7 +47,6 @@ import javax.lang.model.type.TypeMirror;
 public final class ActorReader {
     private final Compilation compilation;
     private final TypeElement actor;
-    private final ClassName name;
     private final TypeReader types;
     private final ClassName context;
     private final TypeHierarchy hierarchy;
@@ -58,7 +57,6 @@ public final class ActorReader {
     private ActorReader(Compilation compilation, TypeElement actor) {
         this.compilation = compilation;
         this.actor = actor;
-        this.name = ClassName.get(actor);
         this.types = new TypeReader(compilation, actor);
         this.context = GeneratedNames.name(actor, GeneratedNames.Role.CONTEXT);
         this.hierarchy = TypeHierarchy.of(actor);
@@ -87,9 +85,7 @@ public final class ActorReader {
     /** Without {@code withPeers}, omits the parts that refer to other actors, which may in turn refer to this one. */
     private ActorModel read(boolean withPeers) {
         types.recordUse(actor);
-        if (!hierarchy.isResolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(hierarchy.isResolved());
         var methods = new MethodReader(compilation, types, actor, context);
         var members = Members.of(compilation.elements(), actor, hierarchy);
         var handlerClasses = handlerClasses(methods, members);
@@ -134,7 +130,7 @@ public final class ActorReader {
                 each -> new ActorReader(compilation, each).read(false));
         return new ActorModel(
                 types.declaration(actor),
-                StableNames.of(actor, name.reflectionName()),
+                StableNames.ofClass(actor),
                 compilation.generatedName(actor, GeneratedNames.Role.REF),
                 compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
                 compilation.generatedName(actor, GeneratedNames.Role.DISPATCH),
@@ -174,9 +170,7 @@ public final class ActorReader {
 
     private HandlerMatcher.HandlerClass behavior(TypeElement type) {
         var ancestors = TypeHierarchy.of(type);
-        if (!ancestors.isResolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(ancestors.isResolved());
         types.recordUse(type);
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
@@ -218,12 +212,7 @@ public final class ActorReader {
     }
 
     private Optional<TypeElement> element(Member member) {
-        return member.kind().isMessage() && member.origin().value() != null
-                ? Optional.of(member.origin().value())
-                        .map(AnnotationValue::getValue)
-                        .filter(TypeMirror.class::isInstance)
-                        .map(TypeMirror.class::cast)
-                        .flatMap(compilation::classOf)
-                : Optional.empty();
+        var value = member.origin().value();
+        return member.kind().isMessage() && value != null ? compilation.classIn(value) : Optional.empty();
     }
 }

@@ -20,15 +20,7 @@ import javax.lang.model.type.TypeVariable;
 import javax.lang.model.util.ElementFilter;
 
 /** Reads the constructors of an actor or behavior, and adds their argument types to the type table. */
-final class ConstructorReader {
-    private final TypeReader types;
-    private final TypeTableReader table;
-
-    ConstructorReader(TypeReader types, TypeTableReader table) {
-        this.types = types;
-        this.table = table;
-    }
-
+record ConstructorReader(TypeReader types, TypeTableReader table) {
     List<Constructor> read(TypeElement actor) {
         return ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()
                 .map(this::read)

@@ -1,6 +1,5 @@
 package dev.casty.processor.read;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.BehaviorState;
@@ -40,31 +39,14 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
 /** Reads an actor's {@code @Durable} annotation and the state that it persists. */
-final class DurabilityReader {
+record DurabilityReader(Compilation compilation, TypeReader types, TypeElement actor, TypeTableReader table) {
     /** Suppressing this code declares a field to be state although it has the type of a provided value. */
     private static final String PROVIDED_STATE = "CASTY-0211";
-
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final TypeElement actor;
-    private final TypeTableReader table;
-
-    DurabilityReader(Compilation compilation, TypeReader types, TypeElement actor, TypeTableReader table) {
-        this.compilation = compilation;
-        this.types = types;
-        this.actor = actor;
-        this.table = table;
-    }
 
     Durability read(
             TypeHierarchy hierarchy, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
         return Annotations.find(actor, KnownTypes.DURABLE)
-                .map(each -> read(
-                        each,
-                        hierarchy,
-                        behaviors,
-                        new StateMethodReader(methods, table).read(members),
-                        new MigrationReader(types, methods, table)))
+                .map(each -> read(each, hierarchy, behaviors, members, methods))
                 .orElse(new Transient());
     }
 
@@ -72,24 +54,28 @@ final class DurabilityReader {
             AnnotationMirror annotation,
             TypeHierarchy hierarchy,
             List<TypeElement> behaviors,
-            StateMethodReader.Found methods,
-            MigrationReader migrations) {
+            List<Members.Member> members,
+            MethodReader methods) {
+        Members.annotated(members, KnownTypes.SAVE_STATE)
+                .forEach(each -> table.add(methods.typeOf(each.method()).getReturnType(), each.method()));
+        var saves = methods.readAll(members, KnownTypes.SAVE_STATE);
+        var loads = methods.readAll(members, KnownTypes.LOAD_STATE);
+        boolean isCustom = !saves.isEmpty() || !loads.isEmpty();
+        var migrations = new MigrationReader(types, methods, table);
         var excludes = excludes(annotation);
         var excluded = excludes.stream().map(Exclude::name).collect(Collectors.toSet());
         var fields = fields(actor, hierarchy, excluded);
         var states = behaviors.stream().map(this::state).toList();
         return new Durable(
-                StableNames.of(actor, ClassName.get(actor).reflectionName()),
+                StableNames.ofClass(actor),
                 excludes,
                 fields,
-                methods.saves(),
-                methods.loads(),
+                saves,
+                loads,
                 states,
                 version(),
-                migrations.read(
-                        actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
-                migrations.readReverts(
-                        actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
+                migrations.read(actor, isCustom),
+                migrations.readReverts(actor, isCustom),
                 Annotations.has(actor, KnownTypes.QUERYABLE),
                 Set.of(),
                 List.of(),
@@ -98,7 +84,7 @@ final class DurabilityReader {
 
     private int version() {
         var annotation = Annotations.find(actor, KnownTypes.STATE_VERSION);
-        var version = annotation.flatMap(each -> MigrationReader.number(each, "value"));
+        var version = annotation.flatMap(each -> Annotations.number(each, "value"));
         if (annotation.isPresent() && version.isEmpty()) {
             types.markUnresolved();
         }

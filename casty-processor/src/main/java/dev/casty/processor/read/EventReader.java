@@ -47,7 +47,7 @@ final class EventReader {
         this.actor = actor;
         leaves = Annotations.find(actor, EMITS)
                 .flatMap(each -> Annotations.value(each, "value"))
-                .flatMap(each -> FollowerReader.classOf(compilation, each))
+                .flatMap(compilation::classIn)
                 .filter(each -> each.getTypeParameters().isEmpty())
                 .map(this::expand)
                 .orElse(List.of());
@@ -56,9 +56,7 @@ final class EventReader {
 
     private List<TypeElement> expand(TypeElement type) {
         var expansion = SealedTypes.expand(type);
-        if (!expansion.isResolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(expansion.isResolved());
         return expansion.leaves();
     }
 
@@ -86,8 +84,7 @@ final class EventReader {
     }
 
     private static Event event(TypeElement leaf) {
-        var name = ClassName.get(leaf);
-        return new Event(name, StableNames.of(leaf, name.reflectionName()), StableNames.aliases(leaf));
+        return new Event(ClassName.get(leaf), StableNames.ofClass(leaf), StableNames.aliases(leaf));
     }
 
     private Value<Integer> keep(AnnotationMirror annotation) {

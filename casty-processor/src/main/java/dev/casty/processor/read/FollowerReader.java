@@ -12,7 +12,6 @@ import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
-import dev.casty.processor.model.type.KotlinType;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeTable;
@@ -29,7 +28,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
@@ -49,10 +47,6 @@ record FollowerReader(
         Function<TypeElement, ActorModel> actors) {
     static final ClassName IGNORES = KnownTypes.annotation("Ignores");
     private static final String UNUSED_COMPONENT = "CASTY-0747";
-
-    static Optional<TypeElement> classOf(Compilation compilation, AnnotationValue value) {
-        return value.getValue() instanceof TypeMirror type ? compilation.classOf(type) : Optional.empty();
-    }
 
     List<Follower> read(AnnotationMirror emits, List<TypeElement> events) {
         var followers = new ArrayList<Follower>();
@@ -84,9 +78,7 @@ record FollowerReader(
 
     private Follower follower(TypeElement type, Origin origin, List<TypeElement> events) {
         var follower = actors.apply(type);
-        if (!follower.resolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(follower.resolved());
         var routes = new ArrayList<Route>();
         var unhandled = new ArrayList<ClassName>();
         for (var event : events) {
@@ -105,7 +97,7 @@ record FollowerReader(
     private boolean ignores(TypeElement follower, TypeHierarchy event) {
         return Annotations.find(follower, IGNORES).stream()
                 .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> classOf(compilation, each).stream())
+                .flatMap(each -> compilation.classIn(each).stream())
                 .anyMatch(each -> event.contains(ClassName.get(each)));
     }
 
@@ -169,17 +161,8 @@ record FollowerReader(
         return components(event)
                 .filter(each -> matches(part, naming.apply(each), each.type()))
                 .findFirst()
-                .map(each ->
-                        new KeySource.Component(each.name(), each.stableName(), accessor(event, each), each.type()));
-    }
-
-    private String accessor(ClassName event, Component component) {
-        return table.dataClass(event).stream()
-                .flatMap(each -> each.properties().stream())
-                .filter(each -> each.component().name().equals(component.name()))
-                .map(KotlinType.Property::read)
-                .findFirst()
-                .orElse(component.name() + "()");
+                .map(each -> new KeySource.Component(
+                        each.name(), each.stableName(), table.accessor(event, each), each.type()));
     }
 
     private Optional<KeySource> emitterKey(Parameter part) {
@@ -192,6 +175,6 @@ record FollowerReader(
     }
 
     private static boolean matches(Parameter part, String name, TypeName type) {
-        return part.name().equals(name) && part.type().withoutAnnotations().equals(type.withoutAnnotations());
+        return part.name().equals(name) && part.type().equals(type);
     }
 }

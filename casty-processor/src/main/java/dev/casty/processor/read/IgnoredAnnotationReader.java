@@ -4,6 +4,7 @@ import dev.casty.processor.model.IgnoredAnnotation;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.NestedBehaviors;
 import dev.casty.processor.read.element.Sagas;
@@ -18,7 +19,6 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.util.ElementFilter;
 
 /** Finds the Spring and Jakarta annotations that have no effect on an actor, its behaviors and their supertypes. */
 public final class IgnoredAnnotationReader {
@@ -81,8 +81,7 @@ public final class IgnoredAnnotationReader {
                 || field.getConstantValue() != null) {
             return false;
         }
-        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
-                .flatMap(each -> each.getParameters().stream())
+        return Declarations.constructorParameters(type)
                 .anyMatch(each -> each.getSimpleName().contentEquals(field.getSimpleName())
                         || compilation.types().isSameType(each.asType(), field.asType()));
     }

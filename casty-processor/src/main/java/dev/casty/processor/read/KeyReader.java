@@ -6,6 +6,7 @@ import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.source.ClassSource;
@@ -16,13 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
-import javax.lang.model.util.ElementFilter;
 
 /** Reads the name prefix and the idle timeout from an actor's {@code @Keyed} annotation. */
 final class KeyReader {
@@ -54,13 +53,9 @@ final class KeyReader {
     }
 
     private static boolean hasOnlyArguments(Compilation compilation, TypeElement actor) {
-        var members = actor.getEnclosedElements();
-        var parameters = ElementFilter.constructorsIn(members).stream()
-                .flatMap(each -> each.getParameters().stream())
-                .toList();
+        var parameters = Declarations.constructorParameters(actor).toList();
         return actor.getSuperclass().toString().equals(Object.class.getName())
-                && ElementFilter.fieldsIn(members).stream()
-                        .filter(field -> !field.getModifiers().contains(Modifier.STATIC))
+                && Declarations.instanceFields(actor)
                         .allMatch(field -> parameters.stream().anyMatch(each -> keeps(field, each)))
                 && parameters.stream()
                         .filter(each -> Annotations.has(each, KnownTypes.PROVIDED))
@@ -72,7 +67,7 @@ final class KeyReader {
         var name = parameter.getSimpleName().toString();
         var source = new ClassSource(new SourceFiles(compilation.elements()), List.of(actor), List.of());
         var uses = new FieldUses(name, FieldUses.Shape.CONTAINER);
-        var values = Stream.concat(source.initializers().stream(), source.constructors().stream())
+        var values = source.construction()
                 .flatMap(each -> uses.valuesAssignedIn(each.tokens()))
                 .map(each -> String.join("", each.list()))
                 .toList();

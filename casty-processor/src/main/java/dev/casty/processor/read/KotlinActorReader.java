@@ -146,8 +146,7 @@ final class KotlinActorReader {
     }
 
     private static Stream<? extends Element> parameters(TypeElement type, String name) {
-        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
-                .flatMap(each -> each.getParameters().stream())
+        return Declarations.constructorParameters(type)
                 .filter(each -> each.getSimpleName().contentEquals(name));
     }
 

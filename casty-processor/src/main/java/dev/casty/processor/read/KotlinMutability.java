@@ -2,6 +2,7 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.metadata.ClassMetadata;
@@ -39,8 +40,7 @@ final class KotlinMutability {
     private static final Pattern LIBRARY = Pattern.compile("(java|javax|kotlin)\\..*");
 
     private static final Set<ClassName> COLLECTIONS = Set.of(ClassName.get(Collection.class), ClassName.get(Map.class));
-    private static final Set<ClassName> REFS =
-            Set.of(ClassName.get("dev.casty", "ActorRef"), ClassName.get("dev.casty", "UnionRef"));
+    private static final Set<ClassName> REFS = Set.of(KnownTypes.ACTOR_REF, KnownTypes.UNION_REF);
 
     private final Compilation compilation;
     private final Set<String> seen = new HashSet<>();
@@ -164,8 +164,6 @@ final class KotlinMutability {
     }
 
     private Optional<TypeElement> find(String name) {
-        return name.isEmpty()
-                ? Optional.empty()
-                : Optional.ofNullable(compilation.elements().getTypeElement(name));
+        return name.isEmpty() ? Optional.empty() : compilation.find(name);
     }
 }

@@ -108,8 +108,7 @@ public final class LateRefusalReader {
                 .toList();
         var file = compilation.names().sourceFiles().tokensOf(owner);
         var sources = SourceMember.ofClass(file, ClassName.get(owner).simpleNames()).stream()
-                .filter(each ->
-                        each.kind() == SourceMember.Kind.METHOD && each.name().equals(method.name()))
+                .filter(each -> each.isMethod() && each.name().equals(method.name()))
                 .toList();
         return IntStream.range(0, sources.size() == overloads.size() ? sources.size() : 0)
                 .filter(at -> overloads.get(at).equals(element))

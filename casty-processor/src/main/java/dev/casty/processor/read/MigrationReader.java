@@ -17,12 +17,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
@@ -61,7 +59,7 @@ public final class MigrationReader {
         for (var method :
                 ElementFilter.methodsIn(Sagas.behind(actor).orElse(actor).getEnclosedElements())) {
             Annotations.find(method, marker)
-                    .ifPresent(annotation -> number(annotation, element)
+                    .ifPresent(annotation -> Annotations.number(annotation, element)
                             .ifPresentOrElse(
                                     from -> migrations.add(read(method, annotation, from, isOfSavedState)),
                                     types::markUnresolved));
@@ -77,7 +75,7 @@ public final class MigrationReader {
         }
         return new Migration(
                 from,
-                methods.read(method, (type, erased) -> Role.ARGUMENT),
+                methods.read(method, erased -> Role.ARGUMENT),
                 isOfSavedState,
                 defaulted(method),
                 Annotations.isSet(annotation, "lossy"),
@@ -101,14 +99,6 @@ public final class MigrationReader {
                         : Stream.empty())
                 .flatMap(Annotations::texts)
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** Returns an annotation's {@code int} element, unless it is absent or erroneous. */
-    static Optional<Integer> number(AnnotationMirror annotation, String element) {
-        return Annotations.value(annotation, element)
-                .map(AnnotationValue::getValue)
-                .filter(Integer.class::isInstance)
-                .map(Integer.class::cast);
     }
 
     /** Returns those of the annotated methods that no actor would run. */

@@ -133,10 +133,7 @@ public final class MisplacedAnnotationReader {
                 codecTargets(type).flatMap(MisplacedAnnotationReader::codecs),
                 ElementFilter.typesIn(type.getEnclosedElements()).stream()
                         .flatMap(MisplacedAnnotationReader::misplacedIn));
-        if (Annotations.anyUnknown(type)) {
-            return nested;
-        }
-        if (ProjectionReader.isProjection(type) || Sagas.isSaga(type)) {
+        if (Annotations.anyUnknown(type) || ProjectionReader.isProjection(type) || Sagas.isSaga(type)) {
             return nested;
         }
         return Annotations.has(type, KnownTypes.ACTOR)

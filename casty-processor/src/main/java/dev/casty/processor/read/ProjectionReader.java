@@ -3,7 +3,6 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ProjectionModel;
-import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
@@ -66,14 +65,10 @@ public final class ProjectionReader {
 
     private ProjectionModel read(AnnotationMirror annotation) {
         var members = Members.of(compilation.elements(), type, TypeHierarchy.of(type));
-        var handlers = members.stream()
-                .filter(each -> each.annotations().contains(KnownTypes.ON))
+        var handlers = Members.annotated(members, KnownTypes.ON)
                 .map(each -> handler(each.method()))
                 .toList();
-        var resets = members.stream()
-                .filter(each -> each.annotations().contains(ON_REBUILD))
-                .map(each -> method(each.method()))
-                .toList();
+        var resets = methods.readAll(members, ON_REBUILD);
         var emitters = classes(annotation, "of");
         var ignored = Annotations.find(type, FollowerReader.IGNORES)
                 .map(each -> classes(each, "value"))
@@ -89,9 +84,9 @@ public final class ProjectionReader {
                 types.declaration(type),
                 ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + "Projector"),
                 text(annotation, "value"),
-                MigrationReader.number(annotation, "partitions").orElse(1),
+                Annotations.number(annotation, "partitions").orElse(1),
                 partitionBy,
-                MigrationReader.number(annotation, "batchSize").orElse(ProjectionModel.MAX_BATCH_SIZE),
+                Annotations.number(annotation, "batchSize").orElse(ProjectionModel.MAX_BATCH_SIZE),
                 emitters.stream().map(ProjectionReader::emitter).toList(),
                 handlers,
                 resets,
@@ -132,10 +127,7 @@ public final class ProjectionReader {
         } else if (MarkReader.isSensitive(component) || MarkReader.isSensitiveClass(event)) {
             return ProjectionModel.Key.SENSITIVE;
         }
-        return KEY_TYPES.contains(types.read(component.asType(), type)
-                        .name()
-                        .withoutAnnotations()
-                        .box())
+        return KEY_TYPES.contains(types.read(component.asType(), type).name().box())
                 ? ProjectionModel.Key.COMPONENT
                 : ProjectionModel.Key.UNSUPPORTED_TYPE;
     }
@@ -162,25 +154,19 @@ public final class ProjectionReader {
     private List<TypeElement> classes(AnnotationMirror annotation, String member) {
         var classes = new ArrayList<TypeElement>();
         Annotations.values(annotation, member)
-                .forEach(each ->
-                        FollowerReader.classOf(compilation, each).ifPresentOrElse(classes::add, types::markUnresolved));
+                .forEach(each -> compilation.classIn(each).ifPresentOrElse(classes::add, types::markUnresolved));
         return classes;
     }
 
     private static ProjectionModel.Emitter emitter(TypeElement emitter) {
-        var name = ClassName.get(emitter);
         return new ProjectionModel.Emitter(
-                name,
+                ClassName.get(emitter),
                 Sagas.stableName(emitter),
                 Annotations.has(emitter, EventReader.EMITS) && Annotations.has(emitter, EventReader.EVENT_LOG));
     }
 
-    private Method method(ExecutableElement method) {
-        return methods.read(method, (mirror, erased) -> Parameter.Role.ARGUMENT);
-    }
-
     private ProjectionModel.Handler handler(ExecutableElement element) {
-        var method = method(element);
+        var method = methods.read(element, erased -> Parameter.Role.ARGUMENT);
         var parameters = IntStream.range(0, method.parameters().size())
                 .filter(at -> !ProjectionModel.isConnection(method.parameters().get(at)))
                 .<TypeMirror>mapToObj(methods.typeOf(element).getParameterTypes()::get)
@@ -190,8 +176,8 @@ public final class ProjectionReader {
         }
         var wrapped = compilation.argument(parameters.getFirst(), ProjectionModel.LOGGED);
         var event = compilation.types().erasure(wrapped.orElse(parameters.getFirst()));
-        var handler = new ProjectionModel.Handler(
-                method, types.read(event, element).name().withoutAnnotations(), wrapped.isPresent());
+        var handler =
+                new ProjectionModel.Handler(method, types.read(event, element).name(), wrapped.isPresent());
         taken.put(handler, event);
         return handler;
     }

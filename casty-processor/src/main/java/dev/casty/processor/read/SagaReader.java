@@ -281,8 +281,7 @@ public final class SagaReader {
 
     private SagaModel.SagaMethod method(ExecutableElement element) {
         var read = methods.read(
-                element,
-                (type, erased) -> erased.equals(SagaModel.STEP_ID) ? Parameter.Role.ARGUMENT : Parameter.Role.MESSAGE);
+                element, erased -> erased.equals(SagaModel.STEP_ID) ? Parameter.Role.ARGUMENT : Parameter.Role.MESSAGE);
         var parameters = new ArrayList<>(read.parameters());
         var provided = new ArrayList<ProvidedParameter>();
         for (int at = 0; at < parameters.size(); at++) {

@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
@@ -11,7 +12,9 @@ import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -19,38 +22,57 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
-import javax.lang.model.util.Elements.Origin;
+import javax.lang.model.util.Elements;
 
 /** Looks up what the schema checks need to know about declarations. Types are given by their binary names. */
 public final class SchemaDeclarations {
     private static final ClassName COMPARABLE = ClassName.get(Comparable.class);
 
     private final Compilation compilation;
-    private final MemberPositions members;
 
     /** Creates a lookup for one processing round. */
     public SchemaDeclarations(Compilation compilation) {
         this.compilation = compilation;
-        members = new MemberPositions(compilation);
+    }
+
+    /** Returns the class with a binary name, ignoring any type arguments. */
+    private Optional<TypeElement> type(String name) {
+        int end = name.indexOf('<');
+        var canonicalName = (end < 0 ? name : name.substring(0, end)).replace('$', '.');
+        return compilation.find(canonicalName);
+    }
+
+    /** Returns the position of a class, if it is compiled from source. */
+    public Optional<Origin> position(String type) {
+        return type(type).filter(compilation::isSource).map(Origin::of);
+    }
+
+    /** Returns the position of the field, component or constant with a matching stable name, if it is in source. */
+    public Optional<Origin> position(String type, Predicate<String> stableName) {
+        return type(type).filter(compilation::isSource).stream()
+                .flatMap(each -> each.getEnclosedElements().stream())
+                .filter(each -> each.getKind().isField() && stableName.test(StableNames.of(each)))
+                .findFirst()
+                .map(Origin::of);
     }
 
     /** Returns the strings in one of Casty's annotations on a type. */
     public Set<String> annotationValues(String type, String annotation) {
-        return members.type(type).flatMap(each -> Annotations.find(each, KnownTypes.annotation(annotation))).stream()
+        return type(type).flatMap(each -> Annotations.find(each, KnownTypes.annotation(annotation))).stream()
                 .flatMap(Annotations::texts)
                 .collect(Collectors.toSet());
     }
 
     /** Returns whether a type is known not to implement {@link Comparable}. */
     public boolean lacksNaturalOrder(String type) {
-        return members.type(type)
+        return type(type)
                 .filter(each -> !TypeHierarchy.of(each).contains(COMPARABLE))
                 .isPresent();
     }
 
     /** Returns whether a type's constructor may throw if it is given null or zero for a component. */
     public boolean mayRejectMissing(String type, String component) {
-        return members.type(type).stream()
+        return type(type).stream()
                 .anyMatch(declared -> ElementFilter.fieldsIn(declared.getEnclosedElements()).stream()
                         .filter(field -> StableNames.of(field).equals(component))
                         .anyMatch(field -> !Annotations.isNullable(field) && mayCheck(declared, field)));
@@ -58,11 +80,9 @@ public final class SchemaDeclarations {
 
     /** Returns what a Kotlin class declares about null for the property with a stable name, declared or inherited. */
     public Nullability nullability(String type, String property) {
-        return members.type(type).stream()
-                .flatMap(each -> TypeHierarchy.of(each).classes().stream())
-                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC)
-                        && !each.getModifiers().contains(Modifier.TRANSIENT)
+        return type(type).stream()
+                .flatMap(each -> TypeHierarchy.of(each).instanceFields())
+                .filter(each -> !each.getModifiers().contains(Modifier.TRANSIENT)
                         && StableNames.of(each).equals(property))
                 .findFirst()
                 .map(KotlinClass::nullability)
@@ -75,7 +95,7 @@ public final class SchemaDeclarations {
         }
         return type.getKind() != ElementKind.RECORD
                 || ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
-                        .noneMatch(each -> compilation.elements().getOrigin(each) == Origin.MANDATED);
+                        .noneMatch(each -> compilation.elements().getOrigin(each) == Elements.Origin.MANDATED);
     }
 
     /**
@@ -102,15 +122,14 @@ public final class SchemaDeclarations {
     }
 
     private Stream<TypeElement> candidates(Collection<String> related) {
-        var elements = compilation.elements();
-        var sources = compilation.sources().stream().flatMap(each -> Stream.ofNullable(elements.getTypeElement(each)));
-        var classPath = related.stream().flatMap(each -> members.type(each.replaceFirst("\\$.*", "")).stream());
+        var sources = compilation.sources().stream().flatMap(each -> compilation.find(each).stream());
+        var classPath = related.stream().flatMap(each -> type(each.replaceFirst("\\$.*", "")).stream());
         return Stream.concat(sources, classPath).flatMap(SchemaDeclarations::withNested);
     }
 
     /** Returns whether an actor declares that another class may have its names. */
     public boolean mayShareNames(String actor) {
-        return members.type(actor).filter(StableNames::mayBeShared).isPresent();
+        return type(actor).filter(StableNames::mayBeShared).isPresent();
     }
 
     private static String binaryName(TypeElement type) {

@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
@@ -76,8 +75,7 @@ public final class UnionReader {
         var messages = new MessageCollector(types);
         actors.stream()
                 .flatMap(each -> each.protocol().messages().stream())
-                .flatMap(each -> Stream.ofNullable(
-                        compilation.elements().getTypeElement(each.name().canonicalName())))
+                .flatMap(each -> compilation.find(each.name().canonicalName()).stream())
                 .forEach(each -> messages.add(each, Origin.of(union)));
         return messages.supertypes().stream()
                 .filter(type ->
@@ -113,18 +111,14 @@ public final class UnionReader {
 
     private Member actor(TypeElement type, Origin origin) {
         var actor = ActorReader.read(compilation, type);
-        if (!actor.resolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(actor.resolved());
         warnings.addAll(actor.warnings());
         return new ActorMember(actor, origin);
     }
 
     private Member union(TypeElement type, Origin origin) {
         var nested = new UnionReader(compilation, type, enclosingUnions).read();
-        if (!nested.resolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(nested.resolved());
         warnings.addAll(nested.warnings());
         return new NestedUnion(nested, origin);
     }

@@ -78,18 +78,10 @@ public final class UnpersistedChangeReader {
     private Optional<UnpersistedChange> change(ActorModel actor, Field field) {
         return declaredType(field).flatMap(held -> shape(compilation, held)).flatMap(shape -> {
             var uses = new FieldUses(field.name(), shape);
-            var handlerCode = handlerCode(field);
-            boolean isCopy = Stream.concat(source.initializers().stream(), source.constructors().stream())
-                    .anyMatch(each -> uses.isCreatedIn(each.tokens()));
-            return handlerCode.stream()
-                    .filter(each -> (isCopy || !isMeantToBeShared(actor, field)) && uses.isModifiedIn(each.tokens()))
-                    .findFirst()
-                    .map(each -> new UnpersistedChange(
-                            type.getSimpleName().toString(),
-                            field.name(),
-                            each.name(),
-                            isCopy ? Reason.PRIVATE_COPY : Reason.CALLERS_OBJECT,
-                            field.origin()));
+            boolean isCopy = source.construction().anyMatch(each -> uses.isCreatedIn(each.tokens()));
+            return isCopy || !isMeantToBeShared(actor, field)
+                    ? firstChange(field, isCopy ? Reason.PRIVATE_COPY : Reason.CALLERS_OBJECT, uses::isModifiedIn)
+                    : Optional.empty();
         });
     }
 
@@ -173,9 +165,8 @@ public final class UnpersistedChangeReader {
     }
 
     private static boolean isMeantToBeShared(ActorModel actor, Field field) {
-        return field.type().withoutAnnotations().toString().startsWith("java.util.concurrent.")
-                || actor.constructors().stream()
-                        .flatMap(each -> each.providedParameters().stream())
+        return field.type().toString().startsWith("java.util.concurrent.")
+                || actor.providedParameters()
                         .anyMatch(each -> each.parameter().name().equals(field.name()));
     }
 }

@@ -5,7 +5,6 @@ import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
-import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -57,7 +56,7 @@ final class ViewChecksum {
         // Calls are matched by name, so this leaves out the handlers, which often overload a helper.
         var helpers = Stream.concat(
                         methods.stream(), source.nestedTypes().stream().flatMap(each -> each.members().stream()))
-                .filter(each -> each.kind() == SourceMember.Kind.METHOD && !each.hasAnnotation("On"))
+                .filter(each -> each.isMethod() && !each.hasAnnotation("On"))
                 .toList();
         var constants = source.statics().stream()
                 .map(each -> each.tokens().simplified())

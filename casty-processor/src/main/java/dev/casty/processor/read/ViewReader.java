@@ -17,30 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Reads the {@code @View} methods of an actor. */
-final class ViewReader {
+record ViewReader(Compilation compilation, TypeReader types, MethodReader methods) {
     static final ClassName VIEW = KnownTypes.annotation("View");
     private static final ClassName INDEXED = KnownTypes.annotation("Indexed");
 
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final MethodReader methods;
-
-    ViewReader(Compilation compilation, TypeReader types, MethodReader methods) {
-        this.compilation = compilation;
-        this.types = types;
-        this.methods = methods;
-    }
-
     List<ViewModel> read(TypeElement actor, List<Members.Member> members) {
-        return members.stream()
-                .filter(each -> each.annotations().contains(VIEW))
+        return Members.annotated(members, VIEW)
                 .map(each -> read(each, ViewChecksum.of(compilation, actor)))
                 .toList();
     }
@@ -56,16 +44,11 @@ final class ViewReader {
                 .flatMap(each -> Annotations.find(each, VIEW).stream())
                 .findFirst();
         var unaffectedBy = annotation.stream()
-                .flatMap(each -> Annotations.values(each, "unaffectedBy").stream())
-                .map(AnnotationValue::getValue)
-                .filter(Integer.class::isInstance)
-                .map(Integer.class::cast)
+                .flatMap(each -> Annotations.values(each, "unaffectedBy", Integer.class))
                 .toList();
         return new ViewModel(
-                methods.read(member.method(), (type, erased) -> Parameter.Role.ARGUMENT),
-                annotation
-                        .flatMap(each -> MigrationReader.number(each, "version"))
-                        .orElse(1),
+                methods.read(member.method(), erased -> Parameter.Role.ARGUMENT),
+                annotation.flatMap(each -> Annotations.number(each, "version")).orElse(1),
                 unaffectedBy,
                 row.map(ClassName::get).orElse(null),
                 row.map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
@@ -92,7 +75,7 @@ final class ViewReader {
                     name,
                     StableNames.of(field),
                     row.getKind() == ElementKind.RECORD ? name : "component" + (columns.size() + 1),
-                    types.read(field.asType(), field).name().withoutAnnotations(),
+                    types.read(field.asType(), field).name(),
                     type.filter(each -> each.getKind() == ElementKind.ENUM)
                             .map(ViewReader::constants)
                             .orElse(null),

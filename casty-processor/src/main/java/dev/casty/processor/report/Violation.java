@@ -41,7 +41,11 @@ public record Violation(
 
     /** Returns a copy with these lines appended to the help text. */
     public Violation help(String... lines) {
-        return new Violation(code, origin, summary, details, joined(helpLines, List.of(lines)), withSnippet);
+        return help(List.of(lines));
+    }
+
+    public Violation help(List<String> lines) {
+        return new Violation(code, origin, summary, details, joined(helpLines, lines), withSnippet);
     }
 
     /** Returns a copy with these lines appended to the suggested code. */

@@ -119,11 +119,6 @@ public final class ActorFacts {
         return facts;
     }
 
-    /** Returns the version of an actor's state; 1 if it is not durable. */
-    public static int version(ActorModel actor) {
-        return actor.durability() instanceof Durable durable ? durable.version() : 1;
-    }
-
     /** Describes the fields that a migration takes as if they were the actor's state. */
     public static Schema ofInputs(ActorModel actor, Migration migration) {
         var facts = new ActorFacts(actor, false);
@@ -268,8 +263,7 @@ public final class ActorFacts {
     }
 
     /** Returns the type's name in the schema, and adds the facts that describe its parts. */
-    private String text(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private String text(TypeName type) {
         if (type instanceof WildcardTypeName wildcard) {
             return text(wildcard.upperBounds().get(0));
         }
@@ -309,12 +303,8 @@ public final class ActorFacts {
         };
     }
 
-    private static ClassName raw(TypeName type) {
-        return type instanceof ParameterizedTypeName generic ? generic.rawType() : (ClassName) type;
-    }
-
     private String userTypeName(TypeName type) {
-        return raw(type).reflectionName()
+        return ((ClassName) TypeNames.erased(type)).reflectionName()
                 + (type instanceof ParameterizedTypeName generic ? arguments(generic.typeArguments()) : "");
     }
 
@@ -327,7 +317,7 @@ public final class ActorFacts {
     /** Records only what determines the names. The labels of several parts reveal a change of their order. */
     private void addKey() {
         if (actor.key() instanceof KeyModel.Keyed keyed) {
-            var parts = actor.keyParts().stream().flatMap(KeyShape.Part::leaves).toList();
+            var parts = actor.keyLeaves().toList();
             add(
                     subject,
                     Verb.KEYED,

@@ -72,4 +72,9 @@ public record SchemaType(String text, String name, List<SchemaType> arguments, b
     public String label() {
         return text.replaceAll("[\\p{L}\\p{N}_.$]*[.$](?=[\\p{L}_])", "");
     }
+
+    /** Returns the {@link #label} of a type as the schema file spells it. */
+    public static String labelOf(String type) {
+        return parse(type).label();
+    }
 }

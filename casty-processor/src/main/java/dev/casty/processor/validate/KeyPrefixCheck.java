@@ -22,7 +22,7 @@ public final class KeyPrefixCheck {
         if (!actor.resolved() || actor.mayShareNames() || !(actor.key() instanceof KeyModel.Keyed keyed)) {
             return List.of();
         }
-        var name = actor.declaration().name();
+        var name = actor.name();
         var prefix = keyed.prefix().value();
         prefixes.put(name, prefix);
         return prefixes.entrySet().stream()

@@ -24,7 +24,7 @@ public final class LimitValidator {
                         actor.durability() instanceof Durability.Durable
                                 ? invalid(
                                         limit,
-                                        actor.declaration().label() + " is durable",
+                                        actor.label() + " is durable",
                                         "limit the handler of a non-durable actor that does the external work, or a"
                                                 + " step of a saga")
                                 : validate(limit));

@@ -28,7 +28,7 @@ public final class NameCollisionCheck {
         if (!actor.resolved() || actor.mayShareNames()) {
             return List.of();
         }
-        var own = new Named(actor.declaration().name(), actor.stableName());
+        var own = new Named(actor.name(), actor.stableName());
         return Stream.concat(
                         add(actors, own.stableName(), own).stream()
                                 .map(other -> violation(

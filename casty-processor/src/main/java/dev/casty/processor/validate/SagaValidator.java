@@ -3,7 +3,6 @@ package dev.casty.processor.validate;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.SagaModel;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
@@ -106,13 +105,12 @@ public final class SagaValidator {
             case SLEEP ->
                 checkGetter(
                         body,
-                        TIMES.contains(body.method().returnType().withoutAnnotations()),
+                        TIMES.contains(body.method().returnType()),
                         "a @Sleep method",
                         "a Duration or an Instant");
         }
         var timeout = step.timeout();
-        if (timeout != null
-                && !(timeout instanceof Parsed parsed && parsed.duration().isPositive())) {
+        if (timeout != null && !timeout.duration().isPositive()) {
             invalid(
                     body,
                     "its timeout is \"" + timeout.text() + "\"",
@@ -222,7 +220,7 @@ public final class SagaValidator {
                     "declare a void method without " + (mayRetry ? "" : "@Retry or ")
                             + "@Limit that is not private, static or generic, and takes one message, and optionally a "
                             + saga.context().simpleName());
-        } else if (!messages.add(receiver.messages().getFirst().type().withoutAnnotations())) {
+        } else if (!messages.add(receiver.messages().getFirst().type())) {
             invalid(receiver, "an earlier method takes the same message", "give each of them its own message class");
         }
     }

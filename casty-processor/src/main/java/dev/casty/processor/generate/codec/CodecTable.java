@@ -10,9 +10,9 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
@@ -88,8 +88,8 @@ public final class CodecTable {
     }
 
     /** Returns the constant that holds a type's codec, adding it to the table if necessary. */
-    public CodeBlock codec(TypeName annotated) {
-        var type = bound(annotated);
+    public CodeBlock codec(TypeName declared) {
+        var type = bound(declared);
         var plain = CodecNames.plain(type);
         var known = constants.get(plain);
         if (known != null) {
@@ -110,7 +110,7 @@ public final class CodecTable {
             when components.isEmpty() ->
                 compose(
                         plain,
-                        checked(type, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, Erasure.of(plain))));
+                        checked(type, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, TypeNames.erased(plain))));
             case Singleton singleton ->
                 compose(plain, CodeBlock.of("$T.empty(() -> $T.INSTANCE)", RuntimeTypes.CODECS, plain));
             case Product product -> instantiate(plain, type);
@@ -119,7 +119,7 @@ public final class CodecTable {
             case Array(var component) -> compose(plain, array(component));
             case Plain container -> compose(plain, container(container));
             case TypeShape.Primitive any -> throw unsupported(type);
-            case Reference reference -> compose(plain, CodeBlock.of("$T.codec()", Erasure.of(plain)));
+            case Reference reference -> compose(plain, CodeBlock.of("$T.codec()", TypeNames.erased(plain)));
             case AnyReference any ->
                 compose(plain, CodeBlock.of("$T.$L()", RuntimeTypes.REF_CODECS, any.isUnion() ? "anyUnion" : "anyRef"));
             case TypedRecipient recipient -> compose(plain, recipient(recipient));
@@ -135,10 +135,9 @@ public final class CodecTable {
     }
 
     /** Replaces a wildcard with its upper bound, which has an entry in the type table. */
-    private static TypeName bound(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private static TypeName bound(TypeName type) {
         return type instanceof WildcardTypeName wildcard
-                ? wildcard.upperBounds().get(0).withoutAnnotations()
+                ? wildcard.upperBounds().get(0)
                 : type;
     }
 
@@ -169,7 +168,7 @@ public final class CodecTable {
 
     // Codecs.array(Encoding.POINT, Point[]::new)
     private CodeBlock array(TypeName component) {
-        var erased = Erasure.of(CodecNames.plain(component));
+        var erased = TypeNames.erased(CodecNames.plain(component));
         return CodeBlock.of("$T.array($L, $T[]::new)", RuntimeTypes.CODECS, codec(component), erased);
     }
 
@@ -194,7 +193,8 @@ public final class CodecTable {
         var method = "of";
         for (var each : recipient.messages()) {
             var type = CodecNames.plain(each.type());
-            protocol.add(".$L($T.class, $S, $L)", method, Erasure.of(type), each.stableName(), codec(each.type()));
+            protocol.add(
+                    ".$L($T.class, $S, $L)", method, TypeNames.erased(type), each.stableName(), codec(each.type()));
             method = "and";
         }
         return CodeBlock.of(
@@ -213,7 +213,7 @@ public final class CodecTable {
         if (constants.containsKey(type)) {
             return reference(type);
         }
-        return compose(type, container(new Plain(raw, container.arguments(), true, true)));
+        return compose(type, container(new Plain(raw, container.arguments())));
     }
 
     // private static final Codec<Point> POINT = new PointCodec();
@@ -251,7 +251,7 @@ public final class CodecTable {
                 ? CodeBlock.of(
                         "$T.ofRecord($T.class, $L, $L)",
                         RuntimeTypes.CODECS,
-                        Erasure.of(type),
+                        TypeNames.erased(type),
                         components.size(),
                         codec)
                 : codec;

@@ -37,13 +37,8 @@ final class DataClassCode {
         this.names = names;
         names.newName("copy", "the copy");
         data.properties().stream()
-                .filter(DataClassCode::mayBeAbsent)
+                .filter(Property::hasOwnValue)
                 .forEach(each -> names.newName(variable(each) + "Found", each));
-    }
-
-    /** A property that stored data lacks gets its default value or keeps its initial one. */
-    private static boolean mayBeAbsent(Property property) {
-        return property.hasDefault() || !(property.restore() instanceof Argument);
     }
 
     /** Returns the member that provides a component's value. */
@@ -53,9 +48,7 @@ final class DataClassCode {
 
     /** Returns the boolean variable that records that a component was read, if one is needed. */
     Optional<String> flag(Component component) {
-        return Optional.of(property(component))
-                .filter(DataClassCode::mayBeAbsent)
-                .map(names::get);
+        return Optional.of(property(component)).filter(Property::hasOwnValue).map(names::get);
     }
 
     /** Returns whether the code casts an instance with default values to a generic type. */
@@ -110,8 +103,8 @@ final class DataClassCode {
         return Optional.of(CodeBlock.of(
                 "out.requiredMarks() > 0 && value.$1L == $2L\n&& (($3T) $4L($5L, $6L)).$1L != $2L",
                 property.read(),
-                component.type().withoutAnnotations().equals(TypeName.BOOLEAN) ? "false" : "0",
-                Erasure.of(type),
+                component.type().equals(TypeName.BOOLEAN) ? "false" : "0",
+                TypeNames.erased(type),
                 codecs.defaults().constructor(type, data),
                 arguments,
                 masks));
@@ -191,7 +184,7 @@ final class DataClassCode {
         if (!property.acceptsNull() && !property.component().type().isPrimitive()) {
             var found = property.hasDefault() ? names.get(property) + " && " : "";
             code.beginControlFlow("if ($L$L == null)", found, variable(property));
-            var problem = mayBeAbsent(property)
+            var problem = property.hasOwnValue()
                     ? "the stored value is null. Make its type nullable, or replace the null in a @Migrate method"
                     : "the data has no value for it, or has null. Make its type nullable. A default value helps only"
                             + " if the property is new, because it does not replace a stored null";
@@ -213,7 +206,7 @@ final class DataClassCode {
     }
 
     private String label(String property) {
-        return TypeNames.of(Erasure.of(type)) + "." + property;
+        return TypeNames.of(TypeNames.erased(type)) + "." + property;
     }
 
     private Property property(Component component) {

@@ -1,5 +1,7 @@
 package dev.casty.processor.generate.codec;
 
+import static dev.casty.processor.generate.output.SourceFile.getter;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeSpec;
@@ -53,9 +55,7 @@ public final class EventTypeWriter {
         if (log != null && log.value() instanceof Parsed retention) {
             code.add("\n.logged($LL)", retention.duration().toMillis());
         }
-        dispatch.addMethod(SourceFile.overriding("events", EVENT_TYPE)
-                .addStatement("return $T.TYPE", holder)
-                .build());
+        dispatch.addMethod(getter("events", EVENT_TYPE, "$T.TYPE", holder));
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
                 .addField(
                         SourceFile.constant(EVENT_TYPE, "TYPE", code.add("$<$<").build()))

@@ -6,9 +6,9 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.generate.output.BridgeClassWriter.Bridge;
 import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class KotlinDefaults {
     // CartDispatchDefaults.newLine
     /** Returns the static method that calls the synthetic constructor, and adds it to the class file. */
     CodeBlock constructor(TypeName type, DataClass data) {
-        var bridge = bridges.computeIfAbsent((ClassName) Erasure.of(type), raw -> {
+        var bridge = bridges.computeIfAbsent((ClassName) TypeNames.erased(type), raw -> {
             var parameters = new ArrayList<TypeName>();
             data.parameters().forEach(each -> parameters.add(((Argument) each.restore()).erasure()));
             parameters.addAll(Collections.nCopies(masks(data), TypeName.INT));

@@ -50,9 +50,7 @@ public final class MessageCodecsWriter {
             TypeSpec.Builder dispatch) {
         var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
-                .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS")
-                        .initializer(all)
-                        .build())
+                .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS", all))
                 .addTypes(exceptions.records())
                 .build());
     }

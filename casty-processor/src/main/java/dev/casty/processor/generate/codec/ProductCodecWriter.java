@@ -10,9 +10,9 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Product;
@@ -104,7 +104,7 @@ final class ProductCodecWriter {
 
     /** Returns the condition under which a component's zero or false differs from a missing value, if it ever does. */
     private Optional<CodeBlock> zeroCounts(Component component) {
-        if (component.type().withoutAnnotations().isBoxedPrimitive()) {
+        if (component.type().isBoxedPrimitive()) {
             return Optional.of(CodeBlock.of("true"));
         }
         return kotlin == null ? Optional.empty() : kotlin.hasNonZeroDefault(component);
@@ -150,8 +150,7 @@ final class ProductCodecWriter {
         }
         for (var each : components) {
             flag(each).ifPresent(flag -> method.addStatement("boolean $L = false", flag));
-            method.addStatement(
-                    "$T $L = $L", each.type().withoutAnnotations(), names.get(each), values.missing(each.type()));
+            method.addStatement("$T $L = $L", each.type(), names.get(each), values.missing(each.type()));
         }
         method.addStatement("int left = in.unpackMapHeader()");
         for (var each : components) {
@@ -180,12 +179,13 @@ final class ProductCodecWriter {
     }
 
     private CodeBlock constructor() {
-        return CodeBlock.of(type instanceof ParameterizedTypeName && !hasWildcard() ? "$T<>" : "$T", Erasure.of(type));
+        return CodeBlock.of(
+                type instanceof ParameterizedTypeName && !hasWildcard() ? "$T<>" : "$T", TypeNames.erased(type));
     }
 
     /** The type of a local variable that holds a new instance. */
     private TypeName localType() {
-        return hasWildcard() ? Erasure.of(type) : type;
+        return hasWildcard() ? TypeNames.erased(type) : type;
     }
 
     private boolean hasWildcard() {

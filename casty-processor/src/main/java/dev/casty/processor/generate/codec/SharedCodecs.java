@@ -51,7 +51,7 @@ public final class SharedCodecs {
                                 .map(origin -> new Candidate(name, type, origin, new TreeMap<>()))
                                 .orElse(null));
                 if (found != null && found.type.equals(type)) {
-                    found.users.put(actor.declaration().name(), actor);
+                    found.users.put(actor.name(), actor);
                 }
             }
         }
@@ -72,7 +72,7 @@ public final class SharedCodecs {
 
     /** The underscore keeps the name apart from that of a handwritten codec. */
     private static ClassName nameFor(ActorModel actor, ClassName type) {
-        var home = actor.declaration().name().packageName();
+        var home = actor.name().packageName();
         var prefix = type.packageName().equals(home)
                 ? CodecNames.of(type)
                 : type.canonicalName().replace('.', '_');
@@ -85,7 +85,7 @@ public final class SharedCodecs {
         if (found == null
                 || !found.type.equals(type)
                 || found.users.size() < 2
-                || !found.users.containsKey(actor.declaration().name())) {
+                || !found.users.containsKey(actor.name())) {
             return Optional.empty();
         }
         if (requested.add(found.codec)) {

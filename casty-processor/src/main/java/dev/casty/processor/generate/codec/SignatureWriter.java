@@ -9,7 +9,6 @@ import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.type.JdkTypes;
-import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
@@ -189,15 +188,14 @@ public final class SignatureWriter {
             markValue(group, each.stableName(), each.type(), each.isSensitive(), each.isRequired());
         }
         for (var each : types.dataClass(type).map(DataClass::properties).orElse(List.of())) {
-            boolean hasOwnValue = each.hasDefault() || !(each.restore() instanceof Argument);
-            mark(DEFAULTED, group, each.component().stableName(), hasOwnValue);
+            mark(DEFAULTED, group, each.component().stableName(), each.hasOwnValue());
         }
     }
 
     private void markValue(int group, String name, TypeName type, boolean isSensitive, boolean isRequired) {
         mark(SENSITIVE, group, name, isSensitive);
         mark(REQUIRED, group, name, isRequired);
-        mark(BOXED, group, name, type.withoutAnnotations().isBoxedPrimitive());
+        mark(BOXED, group, name, type.isBoxedPrimitive());
     }
 
     private void markDropped(int group, TypeName type) {
@@ -215,8 +213,7 @@ public final class SignatureWriter {
         }
     }
 
-    private void write(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private void write(TypeName type) {
         if (type instanceof WildcardTypeName wildcard) {
             write(wildcard.upperBounds().get(0));
             return;

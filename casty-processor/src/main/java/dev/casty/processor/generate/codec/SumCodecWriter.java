@@ -7,6 +7,7 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -57,7 +58,7 @@ final class SumCodecWriter {
         var constants = new NameAllocator();
         var labels = sum.alternatives().stream().map(Alternative::stableName).toList();
         for (var each : sum.alternatives()) {
-            var raw = (ClassName) Erasure.of(each.type());
+            var raw = (ClassName) TypeNames.erased(each.type());
             var constant = constants.newName(CodecNames.constant(raw.simpleName()));
             var keys = new LinkedHashMap<>(Map.of(constant, each.stableName()));
             SubtypeNames.alias(each.stableName(), labels)
@@ -110,11 +111,7 @@ final class SumCodecWriter {
         for (int number = 0; number < cases.size(); number++) {
             var each = cases.get(number);
             var condition = CodeBlock.of("if ($L instanceof $T each)", isGeneric() ? "any" : "value", each.pattern());
-            if (number == 0) {
-                method.beginControlFlow("$L", condition);
-            } else {
-                method.nextControlFlow("else $L", condition);
-            }
+            CodeLists.beginBranch(method, number, condition);
             method.addStatement("out.packKey($L)", each.constant());
             method.addStatement(
                     "$L.write(out, $L)",
@@ -145,7 +142,7 @@ final class SumCodecWriter {
     // For a generic type, the variable is an Object and is cast at the end:
     //     return (Maybe<String>) read;
     private MethodSpec readMethod() {
-        var label = TypeNames.of(Erasure.of(type));
+        var label = TypeNames.of(TypeNames.erased(type));
         var method = SourceFile.overriding("read", type)
                 .addParameter(RuntimeTypes.UNPACKER, "in")
                 .addStatement("in.enter()")
@@ -159,11 +156,7 @@ final class SumCodecWriter {
             var condition = each.keys().keySet().stream()
                     .map(key -> CodeBlock.of("in.tryKey($L)", key))
                     .collect(CodeBlock.joining(" || ", "if (", ")"));
-            if (number == 0) {
-                method.beginControlFlow("$L", condition);
-            } else {
-                method.nextControlFlow("else $L", condition);
-            }
+            CodeLists.beginBranch(method, number, condition);
             method.addStatement("read = $L.read(in)", codecs.codec(each.type()));
         }
         return method.nextControlFlow("else")

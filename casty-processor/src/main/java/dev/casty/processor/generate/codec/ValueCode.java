@@ -50,10 +50,7 @@ public final class ValueCode {
     /** Like {@link #read}, with a different variable name for the unpacker. */
     public CodeBlock readFrom(String in, TypeName type) {
         return type.isPrimitive()
-                ? CodeBlock.of(
-                        "$L.unpack$L()",
-                        in,
-                        capitalized(type.withoutAnnotations().toString()))
+                ? CodeBlock.of("$L.unpack$L()", in, capitalized(type.toString()))
                 : CodeBlock.of("$L.unpackNullable($L)", in, codecFor(type));
     }
 
@@ -87,7 +84,7 @@ public final class ValueCode {
     /** Casts a deserialized value back to a declared type with nested wildcards. */
     public static CodeBlock fromPlain(TypeName type, CodeBlock value) {
         return hasInnerWildcard(type) && !isPlainWithin(type)
-                ? CodeBlock.of("($T) ($T) $L", type.withoutAnnotations(), Object.class, value)
+                ? CodeBlock.of("($T) ($T) $L", type, Object.class, value)
                 : value;
     }
 
@@ -114,8 +111,7 @@ public final class ValueCode {
     }
 
     /** Returns the default for a value that is missing because the data predates the component. */
-    public CodeBlock missing(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    public CodeBlock missing(TypeName type) {
         if (type.isPrimitive()) {
             return CodeBlock.of(EMPTY.getOrDefault(type, "0"));
         }
@@ -131,7 +127,7 @@ public final class ValueCode {
 
     /** All small integer types share one variable-length encoding. */
     private static String packed(TypeName type) {
-        var name = type.withoutAnnotations().toString();
+        var name = type.toString();
         return switch (name) {
             case "byte", "short", "char" -> "Int";
             default -> capitalized(name);

@@ -1,6 +1,7 @@
 package dev.casty.processor.generate.output;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
 import java.util.Collection;
 import java.util.function.Function;
 
@@ -10,5 +11,14 @@ public final class CodeLists {
 
     public static <T> CodeBlock commaSeparated(Collection<T> items, Function<T, CodeBlock> code) {
         return items.stream().map(code).collect(CodeBlock.joining(", "));
+    }
+
+    /** Opens a branch of an if-else chain, counted from 0. The condition includes its {@code if}. */
+    public static void beginBranch(MethodSpec.Builder method, int number, CodeBlock condition) {
+        if (number == 0) {
+            method.beginControlFlow("$L", condition);
+        } else {
+            method.nextControlFlow("else $L", condition);
+        }
     }
 }

@@ -44,12 +44,11 @@ public final class CodecNames {
     }
 
     /**
-     * Returns the type argument of a type's codec: boxed, without annotations, and with wildcards replaced by their
+     * Returns the type argument of a type's codec: boxed, and with wildcards replaced by their
      * upper bounds. User-defined types keep their wildcards, because their parameters may be bounded:
      * {@code Amount<Object>} is invalid given {@code Amount<T extends Number>}.
      */
-    public static TypeName plain(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    public static TypeName plain(TypeName type) {
         if (type instanceof WildcardTypeName wildcard) {
             return plain(wildcard.upperBounds().get(0));
         }
@@ -61,18 +60,17 @@ public final class CodecNames {
                             .toArray(TypeName[]::new));
         }
         if (type instanceof ArrayTypeName array) {
-            var component = array.componentType().withoutAnnotations();
+            var component = array.componentType();
             return ArrayTypeName.of(component.isPrimitive() ? component : plain(component));
         }
-        return type.isPrimitive() ? type.box() : type;
+        return type.box();
     }
 
     private static boolean isWithoutBounds(ClassName type) {
         return JdkTypes.isContainer(type) || type.equals(RuntimeTypes.RECIPIENT) || type.equals(RuntimeTypes.REPLY_TO);
     }
 
-    private static TypeName argument(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private static TypeName argument(TypeName type) {
         if (!(type instanceof WildcardTypeName wildcard)) {
             return plain(type);
         }

@@ -13,17 +13,13 @@ import javax.tools.StandardLocation;
 
 /** A source, class or resource file that the processor writes, with exactly one originating element. */
 public sealed interface GeneratedFile {
-    void writeTo(Filer filer) throws IOException;
-
     /** Writes the file in the form that the build tool needs. */
-    default void writeTo(ProcessingEnvironment environment) throws IOException {
-        writeTo(environment.getFiler());
-    }
+    void writeTo(ProcessingEnvironment environment) throws IOException;
 
     record Source(JavaFile file) implements GeneratedFile {
         @Override
-        public void writeTo(Filer filer) throws IOException {
-            file.writeTo(filer);
+        public void writeTo(ProcessingEnvironment environment) throws IOException {
+            file.writeTo(environment.getFiler());
         }
     }
 
@@ -33,12 +29,11 @@ public sealed interface GeneratedFile {
      * @param owner the actor
      */
     record Bytecode(Declaration owner, ClassName name, List<Bridge> bridges) implements GeneratedFile {
-        @Override
-        public void writeTo(Filer filer) throws IOException {
+        private void writeClass(ClassName target, Filer filer) throws IOException {
             var file =
-                    filer.createClassFile(name.canonicalName(), owner.origin().element());
+                    filer.createClassFile(target.canonicalName(), owner.origin().element());
             try (var out = file.openOutputStream()) {
-                BridgeClassWriter.write(name, bridges, out);
+                BridgeClassWriter.write(target, bridges, out);
             }
         }
 
@@ -46,11 +41,11 @@ public sealed interface GeneratedFile {
         public void writeTo(ProcessingEnvironment environment) throws IOException {
             var filer = environment.getFiler();
             if (!BridgeForwarderWriter.isNeeded(environment.getOptions())) {
-                writeTo(filer);
+                writeClass(name, filer);
                 return;
             }
             var target = name.peerClass(name.simpleName() + "Bridge");
-            new Bytecode(owner, target, bridges).writeTo(filer);
+            writeClass(target, filer);
             var file = filer.createResource(
                     StandardLocation.SOURCE_OUTPUT,
                     name.packageName(),
@@ -70,7 +65,8 @@ public sealed interface GeneratedFile {
      */
     record Resource(Declaration owner, String path, String text) implements GeneratedFile {
         @Override
-        public void writeTo(Filer filer) throws IOException {
+        public void writeTo(ProcessingEnvironment environment) throws IOException {
+            var filer = environment.getFiler();
             var element = owner.origin().element();
             try (var out = filer.createResource(StandardLocation.CLASS_OUTPUT, "", "META-INF/" + path, element)
                     .openWriter()) {

@@ -61,7 +61,6 @@ public final class RuntimeTypes {
     public static final ClassName OBJECTS = ClassName.get("java.util", "Objects");
     public static final ClassName THROWABLE = ClassName.get("java.lang", "Throwable");
     public static final ClassName UNARY_OPERATOR = ClassName.get("java.util.function", "UnaryOperator");
-    static final ClassName VOID = ClassName.get("java.lang", "Void");
 
     /** {@code GeneratedContext<?>}. */
     public static final TypeName ANY_CONTEXT = ParameterizedTypeName.get(GENERATED_CONTEXT, any());

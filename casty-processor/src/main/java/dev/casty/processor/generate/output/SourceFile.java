@@ -87,6 +87,13 @@ public final class SourceFile {
         return overriding(name).returns(returnType);
     }
 
+    /** Returns an overriding method without parameters that returns an expression, given as a JavaPoet format. */
+    public static MethodSpec getter(String name, TypeName returnType, String value, Object... arguments) {
+        return overriding(name, returnType)
+                .addStatement("return " + value, arguments)
+                .build();
+    }
+
     public static AnnotationSpec suppress(Set<String> warnings) {
         var annotation = AnnotationSpec.builder(SuppressWarnings.class);
         new TreeSet<>(warnings).forEach(each -> annotation.addMember("value", "$S", each));

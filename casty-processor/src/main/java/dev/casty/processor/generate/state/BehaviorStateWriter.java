@@ -1,6 +1,7 @@
 package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -12,6 +13,7 @@ import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.SignatureWriter;
 import dev.casty.processor.generate.codec.ValueCode;
 import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
@@ -73,9 +75,7 @@ final class BehaviorStateWriter {
     //     return "<CheckedOut:(at:i)>|";
     // }
     private MethodSpec signature() {
-        return SourceFile.overriding("behaviorSignature", ClassName.get(String.class))
-                .addStatement("return $S", signature)
-                .build();
+        return getter("behaviorSignature", ClassName.get(String.class), "$S", signature);
     }
 
     // @Override
@@ -104,11 +104,7 @@ final class BehaviorStateWriter {
                     : CodeBlock.of(
                             "if (behavior instanceof $T each)",
                             each.declaration().name());
-            if (number == 0) {
-                method.beginControlFlow("$L", condition);
-            } else {
-                method.nextControlFlow("else $L", condition);
-            }
+            CodeLists.beginBranch(method, number, condition);
             method.addStatement("out.packMapHeader(1)")
                     .addStatement("out.packString($S)", each.label())
                     .addStatement("out.packMapHeader($L)", fields.size());
@@ -162,12 +158,12 @@ final class BehaviorStateWriter {
     //         default -> throw in.unknownType("a behaviour of Cart", name, "CheckedOut");
     //     };
     private MethodSpec read() {
-        var label = "a behaviour of " + actor.declaration().label();
+        var label = "a behaviour of " + actor.label();
         var known = String.join(
                 ", ", persisted.stream().map(PersistedBehavior::label).toList());
         var method = SourceFile.overriding(
                         "readBehavior", ParameterizedTypeName.get(RuntimeTypes.RESTORED, RuntimeTypes.any()))
-                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(actor.name(), "actor")
                 .addParameter(RuntimeTypes.UNPACKER, "in")
                 .addStatement("in.unpackSingleEntry($S)", label)
                 .addStatement("var name = in.unpackKey()")
@@ -190,7 +186,7 @@ final class BehaviorStateWriter {
         for (var each : fields) {
             method.addStatement(
                     "$T $L = $L",
-                    each.type().withoutAnnotations(),
+                    each.type(),
                     names.newName(CodecNames.variable(each.name()), each.name()),
                     values.missing(each.type()));
         }

@@ -4,11 +4,11 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Sharing;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.Immutability;
 import dev.casty.processor.model.type.TypeTable;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ record CollectionTraitsWriter(TypeTable types, List<Field> fields) {
     private CodeBlock hasPlainAccessors(Field field) {
         var records = Detection.collection(types, field).orElseThrow().arguments().stream()
                 .flatMap(each -> Immutability.recordsWithCollections(types, each))
-                .map(each -> CodeBlock.of("$T.class", Erasure.of(CodecNames.plain(each))))
+                .map(each -> CodeBlock.of("$T.class", TypeNames.erased(CodecNames.plain(each))))
                 .distinct()
                 .collect(CodeBlock.joining(", "));
         return records.isEmpty() ? TRUE : CodeBlock.of("$T.havePlainAccessors($L)", RuntimeTypes.CODECS, records);

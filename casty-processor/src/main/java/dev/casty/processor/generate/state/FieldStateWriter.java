@@ -22,10 +22,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Generates the code that detects changes to a durable actor's fields, and that serializes and restores them. */
 final class FieldStateWriter {
@@ -55,7 +55,7 @@ final class FieldStateWriter {
         if (numbers.containsKey(Detection.IDENTITY)) {
             state.addMethod(choose("value", ClassName.OBJECT, Detection.IDENTITY, FieldStateWriter::fieldAccess));
         }
-        if (fields.stream().anyMatch(each -> trackedAs(each).isPresent())) {
+        if (fields.stream().anyMatch(this::isCollection)) {
             state.addMethod(recorded());
             new CollectionTraitsWriter(codecs.types(), fields).emit(state);
         }
@@ -96,7 +96,7 @@ final class FieldStateWriter {
 
     private MethodSpec.Builder perField(String name, TypeName returned) {
         return SourceFile.overriding(name, returned)
-                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(actor.name(), "actor")
                 .addParameter(TypeName.INT, "field");
     }
 
@@ -139,17 +139,27 @@ final class FieldStateWriter {
     //         default -> super.bits(actor, field);
     //     };
     private MethodSpec choose(String name, TypeName type, Detection detection, Function<Field, CodeBlock> of) {
-        var method = perField(name, type).addCode("return switch (field) {\n$>");
-        for (int number : numbers.getOrDefault(detection, List.of())) {
-            method.addStatement("case $L -> $L", number, of.apply(fields.get(number)));
+        return select(
+                perField(name, type),
+                each -> Detection.of(codecs.types(), each) == detection,
+                of,
+                "super." + name + "(actor, field)");
+    }
+
+    /** Completes a method with a switch expression that has a case for each field that {@code hasCase} accepts. */
+    private MethodSpec select(
+            MethodSpec.Builder method, Predicate<Field> hasCase, Function<Field, CodeBlock> value, String otherwise) {
+        method.addCode("return switch (field) {\n$>");
+        for (int number = 0; number < fields.size(); number++) {
+            if (hasCase.test(fields.get(number))) {
+                method.addStatement("case $L -> $L", number, value.apply(fields.get(number)));
+            }
         }
-        return method.addStatement("default -> super.$L(actor, field)", name)
-                .addCode("$<};\n")
-                .build();
+        return method.addStatement("default -> $L", otherwise).addCode("$<};\n").build();
     }
 
     private static CodeBlock bitsOf(Field field) {
-        return switch (field.type().withoutAnnotations().toString()) {
+        return switch (field.type().toString()) {
             case "boolean" -> CodeBlock.of("actor.$L ? 1 : 0", field.name());
             case "float" -> CodeBlock.of("$T.floatToRawIntBits(actor.$L)", Float.class, field.name());
             case "double" -> CodeBlock.of("$T.doubleToRawLongBits(actor.$L)", Double.class, field.name());
@@ -167,36 +177,21 @@ final class FieldStateWriter {
     private MethodSpec recorded() {
         var method = perField("recorded", ClassName.OBJECT).addParameter(RuntimeTypes.RECORDER, "recorder");
         ValueCode.suppressCasts(method, fields.stream().map(Field::type));
-        method.addCode("return switch (field) {\n$>");
-        for (int number = 0; number < fields.size(); number++) {
-            var field = fields.get(number);
-            var collection = trackedAs(field).map(each -> recorded(field, each));
-            if (collection.isPresent()) {
-                method.addStatement("case $L -> $L", number, collection.get());
-            }
-        }
-        return method.addStatement("default -> super.recorded(actor, field, recorder)")
-                .addCode("$<};\n")
-                .build();
+        return select(method, this::isCollection, this::recorded, "super.recorded(actor, field, recorder)");
     }
 
-    private CodeBlock recorded(Field field, ClassName as) {
+    private CodeBlock recorded(Field field) {
         var value = fieldAccess(field);
-        var arguments = ((Plain) codecs.types().shape(field.type())).arguments();
+        var collection = (Plain) codecs.types().shape(field.type());
+        var as = JdkTypes.trackedAs(collection.name()).orElseThrow();
         var recorded = CodeBlock.of(
                 "recorder.$L($L, $L)",
                 as.simpleName().toLowerCase(Locale.ROOT),
                 ValueCode.asPlain(field.type(), value),
-                commaSeparated(arguments, codecs::codec));
+                commaSeparated(collection.arguments(), codecs::codec));
         return Detection.isWrapped(codecs.types(), field)
                 ? CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), recorded))
                 : recorded;
-    }
-
-    private Optional<ClassName> trackedAs(Field field) {
-        return codecs.types().shape(field.type()) instanceof Plain plain
-                ? JdkTypes.trackedAs(plain.name())
-                : Optional.empty();
     }
 
     // @Override
@@ -241,16 +236,13 @@ final class FieldStateWriter {
     //         default -> false;
     //     };
     private MethodSpec dependsOnInitialOrder() {
-        var method = perField("dependsOnInitialOrder", TypeName.BOOLEAN).addCode("return switch (field) {\n$>");
-        for (int number = 0; number < fields.size(); number++) {
-            var field = fields.get(number);
-            if (mayNeedComparator(field)) {
-                boolean isQueue = TypeNames.erased(field.type()).equals(ClassName.get(Queue.class));
-                method.addStatement(
-                        "case $L -> $L($L)", number, isQueue ? "isPriorityQueue" : "hasComparator", fieldAccess(field));
-            }
-        }
-        return method.addStatement("default -> false").addCode("$<};\n").build();
+        var method = perField("dependsOnInitialOrder", TypeName.BOOLEAN);
+        return select(method, this::mayNeedComparator, FieldStateWriter::orderCheck, "false");
+    }
+
+    private static CodeBlock orderCheck(Field field) {
+        boolean isQueue = TypeNames.erased(field.type()).equals(ClassName.get(Queue.class));
+        return CodeBlock.of("$L($L)", isQueue ? "isPriorityQueue" : "hasComparator", fieldAccess(field));
     }
 
     private boolean mayNeedComparator(Field field) {

@@ -1,6 +1,7 @@
 package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -13,14 +14,13 @@ import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.SignatureWriter;
 import dev.casty.processor.generate.codec.ValueCode;
 import dev.casty.processor.generate.output.CodecNames;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
-import dev.casty.processor.model.type.KotlinType.Property;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.List;
@@ -47,18 +47,18 @@ final class MigrationWriter {
 
     void emit(TypeSpec.Builder state) {
         if (durable.version() > 1) {
-            state.addMethod(SourceFile.overriding("version", TypeName.INT)
-                    .addStatement("return $L", durable.version())
-                    .build());
+            state.addMethod(getter("version", TypeName.INT, "$L", durable.version()));
         }
         if (!durable.migrations().isEmpty()) {
             state.addMethod(dispatch());
             durable.migrations().forEach(each -> state.addMethod(step(each, null)));
         }
         if (!durable.reverts().isEmpty()) {
-            state.addMethod(SourceFile.overriding("revertsTo", TypeName.INT)
-                    .addStatement("return $L", durable.reverts().getFirst().from())
-                    .build());
+            state.addMethod(getter(
+                    "revertsTo",
+                    TypeName.INT,
+                    "$L",
+                    durable.reverts().getFirst().from()));
             var revert = SourceFile.overriding("revert")
                     .addParameter(TypeName.INT, "to")
                     .addParameter(STORED_FIELDS, "fields")
@@ -105,7 +105,7 @@ final class MigrationWriter {
             method.beginControlFlow("if (version == $L)", migration.from());
             for (var each : migration.inputs(actor.types())) {
                 take(each, method);
-                method.addStatement("$T value = $L", each.type().withoutAnnotations(), values.read(each.type()));
+                method.addStatement("$T value = $L", each.type(), values.read(each.type()));
                 put(each, CodeBlock.of("value"), method);
                 method.endControlFlow();
             }
@@ -177,13 +177,13 @@ final class MigrationWriter {
         method.addStatement(
                 "$L$T.$L($L)",
                 outputs.isEmpty() && undone == null ? "" : "var migrated = ",
-                actor.declaration().name(),
+                actor.name(),
                 migration.method().name(),
                 migration.isOfSavedState() ? arguments : construct(migration.parameterType(), arguments));
         if (undone != null) {
             method.addStatement(
                     "var restored = $T.$L(migrated)",
-                    actor.declaration().name(),
+                    actor.name(),
                     undone.method().name());
             inputs.forEach(each -> method.addStatement(
                     "requireRestored($S, $L, restored$L)",
@@ -212,12 +212,7 @@ final class MigrationWriter {
     }
 
     private String accessor(Migration migration, Component output) {
-        return actor.types().dataClass(migration.method().returnType()).stream()
-                .flatMap(data -> data.properties().stream())
-                .filter(property -> property.component().equals(output))
-                .map(Property::read)
-                .findFirst()
-                .orElse(output.name() + "()");
+        return actor.types().accessor(migration.method().returnType(), output);
     }
 
     private static void returnIf(CodeBlock condition, MethodSpec.Builder method) {
@@ -226,7 +221,9 @@ final class MigrationWriter {
 
     private static CodeBlock construct(TypeName record, CodeBlock arguments) {
         return CodeBlock.of(
-                record instanceof ParameterizedTypeName ? "new $T<>($L)" : "new $T($L)", Erasure.of(record), arguments);
+                record instanceof ParameterizedTypeName ? "new $T<>($L)" : "new $T($L)",
+                TypeNames.erased(record),
+                arguments);
     }
 
     // List<String> items = null;
@@ -236,7 +233,7 @@ final class MigrationWriter {
     // }
     private void read(Component field, String variable, MethodSpec.Builder method) {
         var type = field.type();
-        method.addStatement("$T $L = $L", type.withoutAnnotations(), variable, values.missing(type));
+        method.addStatement("$T $L = $L", type, variable, values.missing(type));
         take(field, method);
         method.addStatement("$L = $L", variable, values.read(type)).endControlFlow();
     }

@@ -1,6 +1,7 @@
 package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.SourceFile.getter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -11,7 +12,6 @@ import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.SignatureWriter;
 import dev.casty.processor.generate.codec.ValueCode;
-import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
@@ -53,22 +53,18 @@ public final class StateWriter {
     //     }
     private void emit(ClassName name, TypeSpec.Builder dispatch) {
         var state = SourceFile.nestedClass(name.simpleName())
-                .superclass(ParameterizedTypeName.get(
-                        RuntimeTypes.STATE_TYPE, actor.declaration().name()))
+                .superclass(ParameterizedTypeName.get(RuntimeTypes.STATE_TYPE, actor.name()))
                 .addMethod(MethodSpec.constructorBuilder()
                         .addStatement("super($L)", fieldNames())
                         .build())
-                .addMethod(SourceFile.overriding("name", ClassName.get(String.class))
-                        .addStatement("return $S", durable.stableName())
-                        .build());
+                .addMethod(getter("name", ClassName.get(String.class), "$S", durable.stableName()));
         if (durable.isCustom() || !durable.persisted().isEmpty()) {
             state.addMethod(signatures());
         }
-        var dropped = actor.types().marks().droppedFrom(actor.declaration().name());
+        var dropped = actor.types().marks().droppedFrom(actor.name());
         if (!dropped.isEmpty()) {
-            state.addMethod(SourceFile.overriding("dropped", ParameterizedTypeName.get(Set.class, String.class))
-                    .addStatement("return $L", setOf(dropped.stream()))
-                    .build());
+            state.addMethod(getter(
+                    "dropped", ParameterizedTypeName.get(Set.class, String.class), "$L", setOf(dropped.stream())));
         }
         if (durable.isCustom()) {
             addCustom(durable.saves().get(0), durable.loads().get(0), state);
@@ -82,12 +78,8 @@ public final class StateWriter {
         }
         if (!actor.views().isEmpty()) {
             var view = ParameterizedTypeName.get(
-                    RuntimeTypes.STATE_TYPE.peerClass("ViewType"),
-                    actor.declaration().name(),
-                    RuntimeTypes.any());
-            state.addMethod(SourceFile.overriding("view", view)
-                    .addStatement("return TYPE.view")
-                    .build());
+                    RuntimeTypes.STATE_TYPE.peerClass("ViewType"), actor.name(), RuntimeTypes.any());
+            state.addMethod(getter("view", view, "TYPE.view"));
         }
         dispatch.addType(state.build());
     }
@@ -138,7 +130,7 @@ public final class StateWriter {
     //     load(in.unpackNullable(Encoding.SAVED), actor::load);
     // }
     private void addCustom(Method save, Method load, TypeSpec.Builder state) {
-        var type = Erasure.boxed(save.returnType());
+        var type = save.returnType().box();
         state.addMethod(SourceFile.overriding("detection", RuntimeTypes.DETECTION)
                 .addParameter(TypeName.INT, "field")
                 .addStatement("return $T.ENCODING", RuntimeTypes.DETECTION)
@@ -179,8 +171,6 @@ public final class StateWriter {
     }
 
     private MethodSpec.Builder perField(String name) {
-        return SourceFile.overriding(name)
-                .addParameter(actor.declaration().name(), "actor")
-                .addParameter(TypeName.INT, "field");
+        return SourceFile.overriding(name).addParameter(actor.name(), "actor").addParameter(TypeName.INT, "field");
     }
 }

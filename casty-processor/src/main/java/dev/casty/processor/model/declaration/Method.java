@@ -19,7 +19,7 @@ public record Method(
         Visibility visibility,
         boolean accessible,
         boolean isStatic,
-        boolean isAbstract,
+
         List<String> typeParameters,
         List<Parameter> parameters,
         TypeName returnType,
@@ -48,7 +48,6 @@ public record Method(
                 visibility,
                 accessible,
                 isStatic,
-                isAbstract,
                 typeParameters,
                 others,
                 returnType,

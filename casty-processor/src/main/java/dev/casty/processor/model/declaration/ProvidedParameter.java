@@ -18,18 +18,18 @@ public record ProvidedParameter(Parameter parameter, String name, boolean nullab
 
     /** Returns whether the parameter is an {@code Optional} of the provided type. */
     public boolean isOptional() {
-        return parameter.type().withoutAnnotations() instanceof ParameterizedTypeName generic
+        return parameter.type() instanceof ParameterizedTypeName generic
                 && generic.rawType().equals(OPTIONAL)
                 && !(generic.typeArguments().get(0) instanceof WildcardTypeName);
     }
 
     /** Returns the provided type, boxed and unwrapped from its {@code Optional}. */
     public TypeName type() {
-        var type = parameter.type().withoutAnnotations();
+        var type = parameter.type();
         if (isOptional()) {
-            return ((ParameterizedTypeName) type).typeArguments().get(0).withoutAnnotations();
+            return ((ParameterizedTypeName) type).typeArguments().get(0);
         }
-        return type.isPrimitive() ? type.box() : type;
+        return type.box();
     }
 
     /** Returns whether the constructor can be called if no value is provided. */

@@ -20,8 +20,7 @@ public record TypeFormatter(ClassName scope) {
         return format(type, true);
     }
 
-    private String format(TypeName annotated, boolean qualified) {
-        var type = annotated.withoutAnnotations();
+    private String format(TypeName type, boolean qualified) {
         if (type instanceof ClassName name) {
             return format(name, qualified);
         }

@@ -23,15 +23,15 @@ public final class TypeNames {
         if (type instanceof ArrayTypeName array) {
             return of(array.componentType()) + "[]";
         }
-        return type.withoutAnnotations().toString();
+        return type.toString();
     }
 
-    /** Returns the type without annotations and type arguments. Type variables and wildcards are not erased. */
+    /** Returns the type without type arguments. Type variables and wildcards are not erased. */
     public static TypeName erased(TypeName type) {
-        var plain = type.withoutAnnotations();
-        if (plain instanceof ArrayTypeName array) {
+
+        if (type instanceof ArrayTypeName array) {
             return ArrayTypeName.of(erased(array.componentType()));
         }
-        return plain instanceof ParameterizedTypeName generic ? generic.rawType() : plain;
+        return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
     }
 }

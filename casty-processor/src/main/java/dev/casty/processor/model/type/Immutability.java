@@ -71,8 +71,7 @@ public final class Immutability {
     }
 
     /** A recursive type is immutable if the rest of it is. */
-    private boolean holds(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    private boolean holds(TypeName type) {
         if (!seen.add(type)) {
             return true;
         }

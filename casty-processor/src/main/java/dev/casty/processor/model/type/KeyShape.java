@@ -43,8 +43,7 @@ public sealed interface KeyShape {
         return part(name, name, type, types, List.of());
     }
 
-    private static Part part(String path, String read, TypeName annotated, TypeTable types, List<TypeName> enclosing) {
-        var type = annotated.withoutAnnotations();
+    private static Part part(String path, String read, TypeName type, TypeTable types, List<TypeName> enclosing) {
         var shape = switch (types.shape(type)) {
             case TypeShape.Enumeration(var constants) when !constants.isEmpty() -> new Choice(type, constants);
             case TypeShape.Product(var components)
@@ -55,7 +54,7 @@ public sealed interface KeyShape {
                         components.stream()
                                 .map(each -> part(
                                         path + "." + each.name(),
-                                        read + "." + accessor(type, each, types),
+                                        read + "." + types.accessor(type, each),
                                         each.type(),
                                         types,
                                         outer))
@@ -71,15 +70,6 @@ public sealed interface KeyShape {
                 .map(each -> each instanceof KotlinType.DataClass data
                         && data.parameters().equals(data.properties()))
                 .orElse(true);
-    }
-
-    private static String accessor(TypeName type, TypeShape.Component component, TypeTable types) {
-        return types.dataClass(type).stream()
-                .flatMap(each -> each.properties().stream())
-                .filter(each -> each.component().name().equals(component.name()))
-                .map(KotlinType.Property::read)
-                .findFirst()
-                .orElse(component.name() + "()");
     }
 
     private static KeyShape scalar(TypeName type) {

@@ -49,6 +49,11 @@ public sealed interface KotlinType {
         public boolean hasDefault() {
             return restore instanceof Argument argument && argument.hasDefault();
         }
+
+        /** If stored data lacks it, such a property gets its default or, in the class body, keeps its initial value. */
+        public boolean hasOwnValue() {
+            return hasDefault() || !(restore instanceof Argument);
+        }
     }
 
     /** How a deserialized value gets into its property. */

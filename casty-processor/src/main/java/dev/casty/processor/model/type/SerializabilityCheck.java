@@ -1,10 +1,10 @@
 package dev.casty.processor.model.type;
 
 import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.KotlinType.Unsupported;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
@@ -77,13 +77,12 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
         private final List<SerializationProblem> found = new ArrayList<>();
         private final Set<TypeName> seen = new LinkedHashSet<>();
 
-        void visit(TypeName annotated, Step step) {
-            var type = annotated.withoutAnnotations();
+        void visit(TypeName type, Step step) {
             if (type instanceof WildcardTypeName wildcard && isBounded(wildcard)) {
                 visit(wildcard.upperBounds().get(0), step);
             } else if (seen.add(type)) {
                 if (types.kotlinType(type).orElse(null) instanceof Unsupported problem) {
-                    reject(problem, formatter.label(raw(type)), step);
+                    reject(problem, formatter.label(TypeNames.erased(type)), step);
                 } else {
                     visit(types.shape(type), type, step);
                 }
@@ -132,7 +131,7 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                 case Unknown unknown -> {}
                 case Array(var component) -> visit(component, step.into(label));
                 case Product(var components) -> {
-                    var holder = formatter.label(raw(type));
+                    var holder = formatter.label(TypeNames.erased(type));
                     checkNames(
                             holder,
                             components.stream()
@@ -195,10 +194,6 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
 
         private void reject(Step step, String reason, List<String> remedy) {
             found.add(new SerializationProblem(step.path(), step.culprit(), reason, remedy));
-        }
-
-        private TypeName raw(TypeName type) {
-            return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
         }
     }
 }

@@ -73,10 +73,8 @@ public sealed interface TypeShape {
      * Any other class or interface, including those of the JDK.
      *
      * @param arguments its type arguments, each of which has its own table entry
-     * @param isAbstract whether it is an abstract class or an interface
      */
-    record Plain(ClassName name, List<TypeName> arguments, boolean isInterface, boolean isAbstract)
-            implements TypeShape {
+    record Plain(ClassName name, List<TypeName> arguments) implements TypeShape {
         public Plain {
             arguments = List.copyOf(arguments);
         }

@@ -33,8 +33,7 @@ public record TypeTable(
     }
 
     /** Returns the facts about a Kotlin class; empty for other types, and for a class that has a custom codec. */
-    public Optional<KotlinType> kotlinType(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    public Optional<KotlinType> kotlinType(TypeName type) {
         if (type instanceof WildcardTypeName wildcard) {
             return kotlinType(wildcard.upperBounds().get(0));
         }
@@ -47,10 +46,19 @@ public record TypeTable(
     }
 
     /** Returns the structure of a type, or of the upper bound of a wildcard. */
-    public TypeShape shape(TypeName annotated) {
-        var type = annotated.withoutAnnotations();
+    public TypeShape shape(TypeName type) {
         return type instanceof WildcardTypeName wildcard
                 ? shape(wildcard.upperBounds().get(0))
                 : shapes.getOrDefault(type, new TypeShape.Opaque());
+    }
+
+    /** Returns the member that reads a component of a record or data class, such as {@code total()}. */
+    public String accessor(TypeName type, TypeShape.Component component) {
+        return dataClass(type).stream()
+                .flatMap(each -> each.properties().stream())
+                .filter(each -> each.component().name().equals(component.name()))
+                .map(KotlinType.Property::read)
+                .findFirst()
+                .orElse(component.name() + "()");
     }
 }

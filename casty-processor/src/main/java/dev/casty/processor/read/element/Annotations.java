@@ -69,6 +69,11 @@ public final class Annotations {
         return values(annotation, "value").stream().flatMap(each -> text(each.getValue()).stream());
     }
 
+    /** Returns the value of an int element, or empty if it is omitted or unresolved. */
+    public static Optional<Integer> number(AnnotationMirror annotation, String member) {
+        return value(annotation, member).map(each -> each.getValue() instanceof Integer number ? number : null);
+    }
+
     /** Returns whether a boolean element is explicitly true. */
     public static boolean isSet(AnnotationMirror annotation, String member) {
         return value(annotation, member).stream().anyMatch(each -> Boolean.TRUE.equals(each.getValue()));
@@ -87,6 +92,14 @@ public final class Annotations {
     /** Returns the values of an array element, which may be a single value without braces. */
     public static List<AnnotationValue> values(AnnotationMirror annotation, String member) {
         return value(annotation, member).map(Annotations::elements).orElse(List.of());
+    }
+
+    /** Returns the values of an array element that have the given type, which omits unresolved ones. */
+    public static <T> Stream<T> values(AnnotationMirror annotation, String member, Class<T> type) {
+        return values(annotation, member).stream()
+                .map(AnnotationValue::getValue)
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     private static List<AnnotationValue> elements(AnnotationValue value) {

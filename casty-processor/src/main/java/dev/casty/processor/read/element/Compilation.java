@@ -7,6 +7,7 @@ import dev.casty.processor.model.declaration.Visibility;
 import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.SourceVersion;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
@@ -109,6 +110,15 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
         return existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
     }
 
+    public Optional<TypeElement> find(String canonicalName) {
+        return Optional.ofNullable(elements.getTypeElement(canonicalName));
+    }
+
+    /** Returns the class of a class literal in an annotation. */
+    public Optional<TypeElement> classIn(AnnotationValue value) {
+        return value.getValue() instanceof TypeMirror type ? classOf(type) : Optional.empty();
+    }
+
     /**
      * Returns the class of a resolved type. ECJ marks all of {@code List<CartRef>} as erroneous even if only its
      * argument is unresolved.
@@ -124,7 +134,7 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
     private Optional<TypeElement> genericClass(DeclaredType type) {
         return type.getTypeArguments().isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(elements.getTypeElement(qualifiedName((TypeElement) type.asElement())));
+                : find(qualifiedName((TypeElement) type.asElement()));
     }
 
     /**

@@ -74,18 +74,20 @@ public final class Declarations {
 
     /** Returns the narrowest visibility of a class and its enclosing classes. */
     public static Visibility effectiveVisibility(TypeElement type) {
-        var effectiveVisibility = visibility(type);
-        for (var each = type.getEnclosingElement();
-                each instanceof TypeElement enclosing;
-                each = each.getEnclosingElement()) {
-            effectiveVisibility = effectiveVisibility.narrower(visibility(enclosing));
-        }
-        return effectiveVisibility;
+        return type.getEnclosingElement() instanceof TypeElement enclosing
+                ? visibility(type).narrower(effectiveVisibility(enclosing))
+                : visibility(type);
     }
 
     /** Returns the non-static fields that a class itself declares. */
     public static Stream<VariableElement> instanceFields(TypeElement type) {
         return ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
                 .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+    }
+
+    /** Returns the parameters of all constructors of a class. */
+    public static Stream<VariableElement> constructorParameters(TypeElement type) {
+        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                .flatMap(each -> each.getParameters().stream());
     }
 }

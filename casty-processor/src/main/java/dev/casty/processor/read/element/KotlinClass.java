@@ -1,5 +1,7 @@
 package dev.casty.processor.read.element;
 
+import static dev.casty.processor.read.element.Annotations.values;
+
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.metadata.ClassMetadata;
@@ -11,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -55,7 +55,7 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
     private static Optional<KotlinClass> decode(TypeElement type) {
         return Annotations.find(type, METADATA)
                 .filter(each -> values(each, "k", Integer.class).allMatch(kind -> kind == 1))
-                .filter(each -> !Annotations.values(each, "d1").isEmpty())
+                .filter(each -> !values(each, "d1").isEmpty())
                 .map(each -> MetadataDecoder.bundled()
                         .decode(
                                 values(each, "mv", Integer.class)
@@ -65,13 +65,6 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
                                 values(each, "d2", String.class).toArray(String[]::new),
                                 values(each, "xi", Integer.class).findFirst().orElse(0)))
                 .map(each -> new KotlinClass(type, each));
-    }
-
-    private static <T> Stream<T> values(AnnotationMirror annotation, String member, Class<T> type) {
-        return Annotations.values(annotation, member).stream()
-                .map(AnnotationValue::getValue)
-                .filter(type::isInstance)
-                .map(type::cast);
     }
 
     public boolean is(Kind kind) {
@@ -159,7 +152,8 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
 
     public static boolean isValueClass(Compilation compilation, ClassMetadata.Type type) {
         return !type.className().isEmpty()
-                && Optional.ofNullable(compilation.elements().getTypeElement(type.className()))
+                && compilation
+                        .find(type.className())
                         .flatMap(KotlinClass::of)
                         .filter(each -> each.is(Kind.VALUE_CLASS))
                         .isPresent();

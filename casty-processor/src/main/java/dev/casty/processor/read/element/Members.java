@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
@@ -43,6 +44,11 @@ public final class Members {
             }
         }
         return reader.members;
+    }
+
+    /** Returns the members that declare or inherit one of Casty's annotations. */
+    public static Stream<Member> annotated(List<Member> members, ClassName annotation) {
+        return members.stream().filter(each -> each.annotations().contains(annotation));
     }
 
     private void add(ExecutableElement method) {

@@ -34,6 +34,11 @@ public final class StableNames {
         return declared(element, KnownTypes.STABLE_NAME).orElse(otherwise);
     }
 
+    /** Returns the stable name of a class that is identified by its binary name unless it declares another. */
+    public static String ofClass(TypeElement type) {
+        return of(type, ClassName.get(type).reflectionName());
+    }
+
     private static Optional<String> declared(Element element, ClassName annotation) {
         return Annotations.find(element, annotation).flatMap(each -> Annotations.text(each, "value"));
     }

@@ -13,16 +13,8 @@ import java.util.stream.Stream;
  * Evaluates calls of the methods of known records. Otherwise every result might be a part of the receiver, and a deep
  * copy would look like sharing. The source has no types, so a method is matched by its name.
  */
-final class RecordCalls {
+record RecordCalls(Interpreter interpreter, Routines routines) {
     private static final String CONTAINER = "\\w*(List|Set|Map|Deque|Queue|Collection)|\\[";
-
-    private final Interpreter interpreter;
-    private final Routines routines;
-
-    RecordCalls(Interpreter interpreter, Routines routines) {
-        this.interpreter = interpreter;
-        this.routines = routines;
-    }
 
     /** Returns empty if no record has such a method. */
     Optional<Reach> result(Reach receiver, String method, List<Reach> arguments) {
@@ -38,8 +30,7 @@ final class RecordCalls {
             return Stream.of(component(record, method, receiver));
         }
         return record.members().stream()
-                .filter(each ->
-                        each.kind() == SourceMember.Kind.METHOD && each.name().equals(method))
+                .filter(each -> each.isMethod() && each.name().equals(method))
                 .filter(each -> each.parameters().size() == arguments.size())
                 .map(each -> {
                     // The components are passed first, so that a parameter hides one with the same name.

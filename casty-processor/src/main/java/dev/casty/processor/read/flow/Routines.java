@@ -41,8 +41,7 @@ final class Routines {
     List<Routine> staticMethods(String type, String name) {
         return type(type).stream()
                 .flatMap(each -> each.members().stream())
-                .filter(each ->
-                        each.kind() == SourceMember.Kind.METHOD && each.name().equals(name))
+                .filter(each -> each.isMethod() && each.name().equals(name))
                 .filter(each -> each.hasKeyword("static"))
                 .map(Routine::of)
                 .toList();
@@ -86,8 +85,7 @@ final class Routines {
     private static List<Routine> constructors(SourceMember type) {
         return type.members().stream()
                 .filter(each -> each.name().equals(type.name()) || each.isCompactConstructorOf(type.name()))
-                .map(each -> new Routine(
-                        type.name(), (each.kind() == SourceMember.Kind.METHOD ? each : type).parameters(), each.body()))
+                .map(each -> new Routine(type.name(), (each.isMethod() ? each : type).parameters(), each.body()))
                 .toList();
     }
 

@@ -45,8 +45,7 @@ public final class CallReader {
     }
 
     public CallModel read(TypeElement actor, List<Members.Member> members) {
-        var results = members.stream()
-                .filter(each -> each.annotations().contains(KnownTypes.ON_RESULT))
+        var results = Members.annotated(members, KnownTypes.ON_RESULT)
                 .flatMap(each -> result(each).stream())
                 .toList();
         var retention = Annotations.find(actor, KnownTypes.REQUEST_RETENTION).map(each -> retention(actor, each));
@@ -56,7 +55,7 @@ public final class CallReader {
     private Optional<ResultHandler> result(Members.Member member) {
         var method = methods.read(
                 member.method(),
-                (type, erased) -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
+                erased -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
         var value = member.declarations().stream()
                 .flatMap(each -> Annotations.find(each, KnownTypes.ON_RESULT).stream())
                 .findFirst()
@@ -92,9 +91,7 @@ public final class CallReader {
 
     private Receiver receiver(TypeElement type) {
         var actor = receivers.apply(type);
-        if (!actor.resolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(actor.resolved());
         return new Receiver(
                 actor.declaration(),
                 actor.stableName(),
@@ -106,12 +103,9 @@ public final class CallReader {
 
     private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {
         var time = Annotations.text(annotation, "time");
-        var count = Annotations.value(annotation, "count")
-                .map(AnnotationValue::getValue)
-                .orElse(null);
         return new RequestRetention(
                 DurationParser.parse(time.orElse(DEFAULT_TIME)),
-                count instanceof Integer given ? given : null,
+                Annotations.number(annotation, "count").orElse(null),
                 Origin.of(actor, annotation));
     }
 }

@@ -69,7 +69,6 @@ public final class FollowedTypes {
     }
 
     private static FollowedType followed(TypeElement type) {
-        var name = ClassName.get(type);
-        return new FollowedType(name, StableNames.of(type, name.reflectionName()), StableNames.aliases(type));
+        return new FollowedType(ClassName.get(type), StableNames.ofClass(type), StableNames.aliases(type));
     }
 }

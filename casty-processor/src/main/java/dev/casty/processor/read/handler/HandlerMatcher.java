@@ -57,7 +57,7 @@ public final class HandlerMatcher {
         var events = entry.name().equals(FollowedType.EMITTED) ? followed : List.<FollowedType>of();
         var message = new Message(
                 entry.name(),
-                StableNames.of(entry.element(), entry.name().reflectionName()),
+                StableNames.ofClass(entry.element()),
                 StableNames.aliases(entry.element()),
                 events.size() > 1 ? MessageCollector.wildcards(entry.element()) : entry.type(),
                 events,

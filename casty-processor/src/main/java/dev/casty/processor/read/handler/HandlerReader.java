@@ -65,17 +65,13 @@ public final class HandlerReader {
 
     /** Reads the handlers among the methods of a class. */
     public List<DeclaredHandler> read(List<Members.Member> members) {
-        return members.stream()
-                .filter(each -> each.annotations().contains(KnownTypes.ON))
-                .map(this::handler)
-                .toList();
+        return Members.annotated(members, KnownTypes.ON).map(this::handler).toList();
     }
 
     private DeclaredHandler handler(Members.Member member) {
         var retry = retries.read(member).orElse(null);
         var element = member.method();
-        var method = methods.read(
-                element, (type, erased) -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
+        var method = methods.read(element, erased -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
         var seen = methods.typeOf(element);
         var reply = reply(method, seen, element);
         var message = messageParameter(method, seen.getParameterTypes());

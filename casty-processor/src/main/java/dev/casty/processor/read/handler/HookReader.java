@@ -21,11 +21,9 @@ public final class HookReader {
     public List<Hook> read(List<Members.Member> members) {
         var hooks = new ArrayList<Hook>();
         for (var kind : Kind.values()) {
-            for (var each : members) {
-                if (each.annotations().contains(KnownTypes.annotation(kind.annotation()))) {
-                    hooks.add(new Hook(kind, methods.read(each.method(), (type, erased) -> role(kind, erased))));
-                }
-            }
+            Members.annotated(members, KnownTypes.annotation(kind.annotation()))
+                    .forEach(each ->
+                            hooks.add(new Hook(kind, methods.read(each.method(), erased -> role(kind, erased)))));
         }
         return hooks;
     }

@@ -9,8 +9,6 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.Optional;
-import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +29,10 @@ public final class LimitReader {
     public static Optional<LimitModel> read(Element method, Origin origin) {
         return Annotations.find(method, LIMIT)
                 .map(each -> new LimitModel(
-                        text(each, "name", ""),
-                        number(each, "concurrent"),
-                        number(each, "starts"),
-                        DurationParser.parse(text(each, "per", "1s")),
+                        Annotations.text(each, "name").orElse(""),
+                        Annotations.number(each, "concurrent").orElse(0),
+                        Annotations.number(each, "starts").orElse(0),
+                        DurationParser.parse(Annotations.text(each, "per").orElse("1s")),
                         origin));
-    }
-
-    private static String text(AnnotationMirror annotation, String member, String otherwise) {
-        return Annotations.text(annotation, member).orElse(otherwise);
-    }
-
-    private static int number(AnnotationMirror annotation, String member) {
-        return Annotations.value(annotation, member)
-                                .map(AnnotationValue::getValue)
-                                .orElse(0)
-                        instanceof Integer number
-                ? number
-                : 0;
     }
 }

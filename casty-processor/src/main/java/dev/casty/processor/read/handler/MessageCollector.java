@@ -47,9 +47,7 @@ public final class MessageCollector {
     /** Adds a class, expanding a sealed type to its subtypes. */
     public void add(TypeElement type, Origin origin) {
         var expansion = SealedTypes.expand(type);
-        if (!expansion.isResolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(expansion.isResolved());
         for (var leaf : expansion.leaves()) {
             entries.computeIfAbsent(ClassName.get(leaf), any -> entry(leaf, leaf.asType(), wildcards(leaf), origin));
         }
@@ -58,9 +56,7 @@ public final class MessageCollector {
     private Entry entry(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
         types.recordUse(element);
         var hierarchy = TypeHierarchy.of(element);
-        if (!hierarchy.isResolved()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(hierarchy.isResolved());
         return new Entry(element, mirror, type, hierarchy, origin);
     }
 

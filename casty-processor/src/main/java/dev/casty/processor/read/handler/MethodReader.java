@@ -13,11 +13,13 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeUse;
 import java.util.ArrayList;
-import java.util.function.BiFunction;
+import java.util.List;
+import java.util.function.Function;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -47,7 +49,7 @@ public final class MethodReader {
     }
 
     /** Reads a method. {@code role} classifies each parameter that is not a context. */
-    public Method read(ExecutableElement method, BiFunction<TypeMirror, TypeName, Role> role) {
+    public Method read(ExecutableElement method, Function<TypeName, Role> role) {
         var seen = typeOf(method);
         var parameters = new ArrayList<Parameter>();
         var resolved = true;
@@ -68,7 +70,6 @@ public final class MethodReader {
                 Declarations.visibility(method),
                 compilation.isMemberVisible(method, type),
                 method.getModifiers().contains(Modifier.STATIC),
-                method.getModifiers().contains(Modifier.ABSTRACT),
                 method.getTypeParameters().stream()
                         .map(each -> each.getSimpleName().toString())
                         .toList(),
@@ -78,16 +79,21 @@ public final class MethodReader {
                 types.origin(method));
     }
 
+    /** Reads the methods with an annotation. Their parameters, apart from contexts, are plain arguments. */
+    public List<Method> readAll(List<Members.Member> members, ClassName annotation) {
+        return Members.annotated(members, annotation)
+                .map(each -> read(each.method(), erased -> Role.ARGUMENT))
+                .toList();
+    }
+
     private Parameter parameter(
-            VariableElement declared, TypeMirror mirror, TypeUse use, BiFunction<TypeMirror, TypeName, Role> role) {
+            VariableElement declared, TypeMirror mirror, TypeUse use, Function<TypeName, Role> role) {
         var erased = TypeNames.erased(use.name());
         var isContext = erased.equals(context) || erased.equals(KnownTypes.ACTOR_CONTEXT);
         return new Parameter(
                 declared.getSimpleName().toString(),
                 use.name(),
-                isContext
-                        ? Role.CONTEXT
-                        : isForeignContext(mirror, use) ? Role.FOREIGN_CONTEXT : role.apply(mirror, erased),
+                isContext ? Role.CONTEXT : isForeignContext(mirror, use) ? Role.FOREIGN_CONTEXT : role.apply(erased),
                 kind(mirror, use),
                 types.origin(declared));
     }

@@ -151,9 +151,7 @@ final class ActorCode {
         var ownMethods = source.knownTypes().stream()
                 .filter(each -> each.hasKeyword("record"))
                 .flatMap(each -> each.members().stream());
-        return ownMethods
-                        .filter(each -> each.kind() == SourceMember.Kind.METHOD)
-                        .anyMatch(each -> uses.isModifiedIn(each.tokens()))
+        return ownMethods.filter(SourceMember::isMethod).anyMatch(each -> uses.isModifiedIn(each.tokens()))
                 || Stream.concat(source.methods(List.of()).stream(), source.nestedTypes().stream())
                         .anyMatch(each -> uses.isModifiedAsComponentIn(each.tokens()));
     }

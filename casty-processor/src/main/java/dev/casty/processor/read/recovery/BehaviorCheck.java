@@ -24,7 +24,7 @@ final class BehaviorCheck {
         methods = Stream.concat(
                         code.source().methods(List.of()).stream(),
                         code.source().nestedTypes().stream().flatMap(each -> each.members().stream()))
-                .filter(each -> each.kind() == SourceMember.Kind.METHOD)
+                .filter(SourceMember::isMethod)
                 .toList();
     }
 

@@ -33,7 +33,7 @@ final class HolderCheck {
         this.fieldTypes = fieldTypes;
         holders = code.durable().fields().stream()
                 .filter(each -> !each.isPersisted() && !each.type().isPrimitive())
-                .filter(each -> !(each.type().withoutAnnotations() instanceof ClassName name && JdkTypes.isValue(name)))
+                .filter(each -> !(each.type() instanceof ClassName name && JdkTypes.isValue(name)))
                 .toList();
     }
 

@@ -47,8 +47,7 @@ final class InitializerCheck {
     /** A field that is computed from the state in the constructor is computed from the initial state. */
     private Stream<RecoveryHazard> derived(Field unpersisted) {
         var uses = new FieldUses(unpersisted.name(), FieldUses.Shape.CONTAINER);
-        var initializers = Stream.concat(code.source().initializers().stream(), code.source().constructors().stream())
-                .toList();
+        var initializers = code.source().construction().toList();
         var inputs = code.durable().persisted().stream()
                 .filter(field -> initializers.stream()
                         .anyMatch(each ->
@@ -64,9 +63,7 @@ final class InitializerCheck {
         int deferred = value.list().contains("{") ? 0 : value.list().indexOf("->");
         var eager = deferred < 0 ? value : value.slice(0, deferred);
         return uses.isReadIn(
-                eager,
-                initializer.kind() == SourceMember.Kind.METHOD
-                        && initializer.parameters().contains(field.name()));
+                eager, initializer.isMethod() && initializer.parameters().contains(field.name()));
     }
 
     private boolean isSetByStartHook(FieldUses uses) {

@@ -20,17 +20,11 @@ import java.util.stream.Stream;
  * Finds collections whose order recovery can't restore. Only the elements are stored. The collection in a field gets
  * its class and comparator from the one that the constructor creates, and any other gets them from its declared type.
  */
-final class OrderCheck {
+record OrderCheck(ActorCode code) {
     private static final Pattern SORTED_TYPE = Pattern.compile("(Sorted|Navigable|Tree|Enum)(Map|Set)|PriorityQueue");
 
     /** The expressions that give a field no collection to take the order from. */
     private static final Pattern UNMODIFIABLE = Pattern.compile("null|(.* )?(of|copyOf|empty\\w+) \\(.*");
-
-    private final ActorCode code;
-
-    OrderCheck(ActorCode code) {
-        this.code = code;
-    }
 
     Stream<RecoveryHazard> hazards() {
         var inFields = code.mutable().stream().flatMap(field -> inField(field).limit(1));

@@ -41,15 +41,12 @@ final class RecordCheck {
         var members = record.members();
         var components = record.parameters();
         var derivation = new Derivation(
-                components,
-                members.stream()
-                        .filter(each -> each.kind() == SourceMember.Kind.METHOD)
-                        .toList());
+                components, members.stream().filter(SourceMember::isMethod).toList());
         return components.stream()
                 .filter(component -> members.stream()
                         .anyMatch(each -> each.isConstructorOf(record.name(), components)
                                 ? derivation.changes(component, each.body())
-                                : each.kind() == SourceMember.Kind.METHOD
+                                : each.isMethod()
                                         && each.name().equals(component)
                                         && each.parameters().isEmpty()
                                         && Derivation.returnsCalculated(component, each.body())))

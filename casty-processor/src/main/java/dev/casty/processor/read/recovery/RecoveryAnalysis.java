@@ -9,6 +9,7 @@ import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.util.ElementFilter;
 
 /** The entry point of the analysis. */
 public final class RecoveryAnalysis {
@@ -60,8 +60,7 @@ public final class RecoveryAnalysis {
     }
 
     private static Set<String> provided(TypeElement actor) {
-        return ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()
-                .flatMap(each -> each.getParameters().stream())
+        return Declarations.constructorParameters(actor)
                 .filter(each -> Annotations.has(each, KnownTypes.PROVIDED))
                 .map(each -> each.getSimpleName().toString())
                 .collect(Collectors.toSet());
@@ -71,9 +70,7 @@ public final class RecoveryAnalysis {
     private static Stream<TypeElement> records(Compilation compilation, TypeTable types) {
         return types.shapes().keySet().stream()
                 .filter(each -> types.shape(each) instanceof TypeShape.Product)
-                .flatMap(each -> Stream.ofNullable(compilation
-                        .elements()
-                        .getTypeElement(TypeNames.erased(each).toString())))
+                .flatMap(each -> compilation.find(TypeNames.erased(each).toString()).stream())
                 .filter(each -> each.getKind() == ElementKind.RECORD)
                 .distinct()
                 .sorted(Comparator.comparing(Compilation::qualifiedName));
@@ -87,7 +84,7 @@ public final class RecoveryAnalysis {
         return compilation.sources().stream()
                 .filter(name -> words.contains(name.substring(name.lastIndexOf('.') + 1)))
                 .sorted()
-                .flatMap(name -> Stream.ofNullable(compilation.elements().getTypeElement(name)))
+                .flatMap(name -> compilation.find(name).stream())
                 .filter(type -> {
                     var name = ClassName.get(type);
                     return name.packageName().equals(home)

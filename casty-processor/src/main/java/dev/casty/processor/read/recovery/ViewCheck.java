@@ -15,16 +15,10 @@ import java.util.stream.Stream;
  * Finds the fields that a {@code @View} method reads although recovery doesn't restore them. Rows are also computed from
  * instances on which no hook or handler has run, where such a field still has the value from the constructor.
  */
-final class ViewCheck {
+record ViewCheck(ActorCode code) {
     /** No row is computed after the hooks that end an instance, so their changes don't matter. */
     private static final List<String> HANDLERS_AND_HOOKS =
             List.of("On", "OnResult", "OnChildFailure", "OnStart", "PostRestart");
-
-    private final ActorCode code;
-
-    ViewCheck(ActorCode code) {
-        this.code = code;
-    }
 
     Stream<RecoveryHazard> hazards() {
         if (code.source().methods(List.of()).stream().noneMatch(each -> each.hasAnnotation("View"))) {
@@ -78,7 +72,8 @@ final class ViewCheck {
 
     /** Returns whether a field is initialized from restored state, which may then be what a call on it modifies. */
     private boolean wrapsState(FieldUses uses) {
-        return Stream.concat(code.source().initializers().stream(), code.source().constructors().stream())
+        return code.source()
+                .construction()
                 .flatMap(each -> uses.valuesAssignedIn(each.tokens()))
                 .anyMatch(value -> value.list().contains("this")
                         || code.durable().fields().stream()

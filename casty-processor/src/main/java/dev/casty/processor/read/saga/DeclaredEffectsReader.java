@@ -24,8 +24,8 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
     private static final List<ClassName> ACTOR_HANDLES = List.of(
             KnownTypes.ACTOR_REF,
             KnownTypes.ACTOR_CONTEXT,
-            ClassName.get("dev.casty", "UnionRef"),
-            ClassName.get("dev.casty", "Recipient"),
+            KnownTypes.UNION_REF,
+            KnownTypes.RECIPIENT,
             ClassName.get("dev.casty", "ActorSystem"));
 
     /** Every step may have an external effect. It reaches actors too if a parameter or a field leads to them. */

@@ -15,17 +15,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 
 /** Determines the ref class of the expression that a saga's method sends a message to. */
-final class Receivers {
-    private final Compilation compilation;
-    private final TypeElement saga;
-    private final SagaSource source;
-
-    Receivers(Compilation compilation, TypeElement saga, SagaSource source) {
-        this.compilation = compilation;
-        this.saga = saga;
-        this.source = source;
-    }
-
+record Receivers(Compilation compilation, TypeElement saga, SagaSource source) {
     /** Returns the ref class of an expression; empty if it is uncertain or a union. */
     Optional<ClassName> refOf(SourceMember method, Tokens expression) {
         return typeOf(method.tokens().simplified(), expression, true).flatMap(this::actorRef);
@@ -38,7 +28,7 @@ final class Receivers {
                                 .map(each -> each.owner().canonicalName()),
                         Stream.of(ref.peerClass(ref.simpleName().replaceFirst("(?<=.)Ref$", ""))
                                 .canonicalName()))
-                .flatMap(each -> Stream.ofNullable(compilation.elements().getTypeElement(each)))
+                .flatMap(each -> compilation.find(each).stream())
                 .findFirst();
     }
 

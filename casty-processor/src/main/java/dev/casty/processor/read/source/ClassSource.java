@@ -55,6 +55,11 @@ public final class ClassSource {
         return members(SourceMember.Kind.METHOD).filter(this::isConstructor).toList();
     }
 
+    /** Returns the code that runs when an instance is created: the initializers, then the constructors. */
+    public Stream<SourceMember> construction() {
+        return Stream.concat(initializers().stream(), constructors().stream());
+    }
+
     /** Returns the member classes, including records, enums and interfaces. */
     public List<SourceMember> nestedTypes() {
         return members(SourceMember.Kind.TYPE).toList();

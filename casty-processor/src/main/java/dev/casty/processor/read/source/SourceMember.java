@@ -35,6 +35,11 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
         return open < tokens.size() ? split(tokens.slice(open + 1, tokens.size() - 1)) : List.of();
     }
 
+    /** Returns whether this is a method, or a constructor with a parameter list. */
+    public boolean isMethod() {
+        return kind == Kind.METHOD;
+    }
+
     /** Returns whether a keyword, such as {@code static}, occurs before the body or the initializer. */
     public boolean hasKeyword(String keyword) {
         return tokens.find(keyword) < tokens.find("{", "=");

@@ -60,12 +60,11 @@ final class CodecReader {
             return Stream.empty();
         }
         return compilation.argument(codec.get().asType(), KnownTypes.CODEC).stream()
-                .map(each -> new Named(types.read(each, where).name().withoutAnnotations(), custom(codec.get())));
+                .map(each -> new Named(types.read(each, where).name(), custom(codec.get())));
     }
 
     private Custom custom(TypeElement codec) {
-        var name = ClassName.get(codec);
-        return new Custom(name, StableNames.of(codec, name.reflectionName()), problem(codec));
+        return new Custom(ClassName.get(codec), StableNames.ofClass(codec), problem(codec));
     }
 
     private String problem(TypeElement codec) {

@@ -114,7 +114,7 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
         }
 
         private TypeName type(TypeMirror type) {
-            return types.read(type, actor).name().withoutAnnotations();
+            return types.read(type, actor).name();
         }
 
         /**

@@ -68,9 +68,7 @@ public final class ExceptionReader {
     private void forEachRefusal(BiConsumer<TypeElement, Origin> action) {
         Annotations.find(actor, KnownTypes.ACTOR).ifPresent(annotation -> {
             for (var value : Annotations.values(annotation, "refusals")) {
-                var type = value.getValue() instanceof TypeMirror mirror
-                        ? compilation.classOf(mirror)
-                        : Optional.<TypeElement>empty();
+                var type = compilation.classIn(value);
                 type.ifPresentOrElse(
                         each -> action.accept(each, Origin.of(actor, annotation, value)), types::markUnresolved);
             }
@@ -127,10 +125,8 @@ public final class ExceptionReader {
     /** Returns the types for which an element's {@code @EncodedBy} lists codecs. */
     private List<TypeElement> encoded(Element where) {
         return Annotations.find(where, KnownTypes.ENCODED_BY).stream()
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> each.getValue() instanceof TypeMirror codec
-                        ? compilation.argument(codec, KnownTypes.CODEC).stream()
-                        : Stream.empty())
+                .flatMap(each -> Annotations.values(each, "value", TypeMirror.class))
+                .flatMap(codec -> compilation.argument(codec, KnownTypes.CODEC).stream())
                 .flatMap(each -> compilation.classOf(each).stream())
                 .toList();
     }
@@ -149,7 +145,7 @@ public final class ExceptionReader {
 
     private Optional<ExceptionModel> model(TypeElement type) {
         var name = ClassName.get(type);
-        var stableName = StableNames.of(type, name.reflectionName());
+        var stableName = StableNames.ofClass(type);
         if (table.hasCodec(type, actor)) {
             table.add(type.asType(), actor);
             return Optional.of(new ExceptionModel(name, stableName, List.of()));

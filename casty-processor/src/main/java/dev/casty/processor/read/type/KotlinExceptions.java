@@ -30,7 +30,7 @@ final class KotlinExceptions {
 
     private static Stream<TypeElement> imported(Compilation compilation, String name) {
         if (!name.endsWith(".*")) {
-            return Stream.ofNullable(compilation.elements().getTypeElement(name));
+            return compilation.find(name).stream();
         }
         var packageName = name.substring(0, name.length() - 2);
         return compilation.sources().stream().anyMatch(each -> each.startsWith(packageName + "."))

@@ -18,7 +18,7 @@ import javax.lang.model.util.Elements;
  * Finds the exception classes that a source file instantiates in order to throw them or to fail an ask. It scans the
  * file's text, because the annotation processing API doesn't expose method bodies.
  */
-final class ThrowStatements {
+record ThrowStatements(Elements elements, SourceFiles files) {
     private static final String SKIPPED = "\"\"\"(?:\\\\.|[^\\\\])*?\"\"\""
             + "|\"(?:\\\\.|[^\"\\\\\\n])*+\""
             + "|'(?:\\\\.|[^'\\\\\\n])*+'"
@@ -28,14 +28,6 @@ final class ThrowStatements {
     private static final Pattern THROWN = Pattern.compile(
             SKIPPED + "|\\b(?:throw|(?:refuse|fail|failedFuture|completeExceptionally)\\s*+\\()\\s*+new\\s++"
                     + "([\\p{L}\\p{N}_$.]++)\\s*+\\(");
-
-    private final Elements elements;
-    private final SourceFiles files;
-
-    ThrowStatements(Elements elements, SourceFiles files) {
-        this.elements = elements;
-        this.files = files;
-    }
 
     /** Returns the exception classes in the file of {@code type}, skipping names that can't be resolved. */
     List<TypeElement> in(TypeElement type) {

@@ -91,6 +91,10 @@ public final class TypeReader {
         resolved = false;
     }
 
+    public void markUnresolvedUnless(boolean isResolved) {
+        resolved &= isResolved;
+    }
+
     /** Records that generated code uses a declaration, which may be deprecated or in the unnamed package. */
     public void recordUse(Element element) {
         if (element instanceof TypeElement type

@@ -112,7 +112,7 @@ public final class TypeTableReader {
         while (!pending.isEmpty()) {
             var next = pending.remove();
             noteSensitive(next);
-            var name = next.use().name().withoutAnnotations();
+            var name = next.use().name();
             if (names(name) > MAX_NAMES) {
                 continue;
             }
@@ -198,7 +198,7 @@ public final class TypeTableReader {
     /** A context belongs to one activation, so it is treated like any other unserializable class. */
     private TypeShape generated(TypeName type) {
         return type instanceof ClassName name && !compilation.names().isRef(name)
-                ? new TypeShape.Plain(name, List.of(), false, false)
+                ? new TypeShape.Plain(name, List.of())
                 : new TypeShape.Reference();
     }
 
@@ -228,13 +228,12 @@ public final class TypeTableReader {
         }
         var arguments = new ArrayList<TypeName>();
         type.getTypeArguments().forEach(each -> arguments.add(add(each, where)));
-        return new TypeShape.Plain(
-                ClassName.get(element), arguments, element.getKind().isInterface(), SealedTypes.isAbstract(element));
+        return new TypeShape.Plain(ClassName.get(element), arguments);
     }
 
     /** Returns empty for a class that has the shape of its Java view. */
     private Optional<TypeShape> kotlinShape(DeclaredType type, KotlinClass kotlin, Element where) {
-        var name = types.read(type, around(where)).name().withoutAnnotations();
+        var name = types.read(type, around(where)).name();
         KotlinTypeReader.problem(kotlin).ifPresent(flaw -> kotlinTypes.put(name, flaw));
         return switch (kotlin.metadata().kind()) {
             case OBJECT -> Optional.of(new TypeShape.Singleton());
@@ -300,7 +299,7 @@ public final class TypeTableReader {
 
     private void addLeaves(DeclaredType type, TypeElement element, Element where, List<Alternative> messages) {
         if (!isSum(element) || !SealedTypes.isAbstract(element)) {
-            var stableName = StableNames.of(element, ClassName.get(element).reflectionName());
+            var stableName = StableNames.ofClass(element);
             messages.add(new Alternative(add(type, where), stableName));
         }
         if (isSum(element)) {

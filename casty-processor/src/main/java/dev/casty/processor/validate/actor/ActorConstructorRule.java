@@ -33,12 +33,12 @@ public final class ActorConstructorRule implements Rule<ActorModel> {
     }
 
     private static Violation allPrivate(ActorModel actor) {
-        var name = actor.declaration().name().simpleName();
+        var name = actor.name().simpleName();
         var first = actor.constructors().get(0);
         return Violation.of(
                         Code.NO_CONSTRUCTOR,
                         first.origin(),
-                        actor.declaration().label() + " has only private constructors, so it cannot be spawned")
+                        actor.label() + " has only private constructors, so it cannot be spawned")
                 .help("remove private from the constructor that "
                         + actor.ref().name().simpleName() + ".spec(...) should call: " + name + "(...)");
     }
@@ -48,7 +48,7 @@ public final class ActorConstructorRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.CONTEXT_IN_CONSTRUCTOR,
                         parameter.origin(),
-                        "the constructor of " + actor.declaration().label()
+                        "the constructor of " + actor.label()
                                 + " takes its context, which does not exist until the actor is created")
                 .because("constructor parameters become the parameters of "
                         + actor.ref().name().simpleName() + ".spec(...)")

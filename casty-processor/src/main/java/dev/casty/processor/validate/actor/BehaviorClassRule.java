@@ -57,8 +57,8 @@ public final class BehaviorClassRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.EMPTY_BEHAVIOR,
                         declared.origin(),
-                        declared.label() + " has no handlers, so "
-                                + actor.declaration().label() + " could not handle any message in this behavior")
+                        declared.label() + " has no handlers, so " + actor.label()
+                                + " could not handle any message in this behavior")
                 .help("annotate the methods that handle messages with @On");
     }
 }

@@ -58,8 +58,7 @@ public final class HookMethodRule implements Rule<ActorModel> {
                 ? uncallable(method, "is private, so generated code cannot call it", "remove private")
                 : uncallable(
                         method,
-                        "cannot be called from the package "
-                                + actor.declaration().name().packageName(),
+                        "cannot be called from the package " + actor.name().packageName(),
                         "make it public, because the calling code is generated in the actor's package");
     }
 

@@ -17,7 +17,7 @@ public final class HookReturnRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
         return actor.hooks().stream()
-                .filter(hook -> !hook.method().returnType().withoutAnnotations().equals(expected(hook)))
+                .filter(hook -> !hook.method().returnType().equals(expected(hook)))
                 .map(hook -> wrong(hook, actor));
     }
 

@@ -54,7 +54,7 @@ public final class KeyRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.KEYED_CONSTRUCTORS,
                         actor.constructors().get(1).origin(),
-                        actor.declaration().label() + " is @Keyed, so it must have one constructor, but has "
+                        actor.label() + " is @Keyed, so it must have one constructor, but has "
                                 + actor.constructors().size())
                 .because("the constructor's parameters form the key, and a message creates the actor from its key")
                 .help("keep the constructor that takes the key, and send all other values in a message");
@@ -77,7 +77,7 @@ public final class KeyRule implements Rule<ActorModel> {
                         Code.UNSUPPORTED_KEY,
                         parameter.origin(),
                         part.path() + " is part of the key of "
-                                + actor.declaration().label() + ", but its type " + TypeNames.of(type)
+                                + actor.label() + ", but its type " + TypeNames.of(type)
                                 + " has no stable text form")
                 .because("a key consists of strings, integers, UUIDs, enums, and records of these without @EncodedBy")
                 .help("use one of these types, or annotate the parameter with @Provided if it is a dependency"));

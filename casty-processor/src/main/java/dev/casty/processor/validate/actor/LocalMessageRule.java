@@ -36,9 +36,9 @@ public final class LocalMessageRule implements Rule<ActorModel> {
                 .map(problem -> Violation.of(
                                 Code.LOCAL_MESSAGE,
                                 message.origin(),
-                                what + " is not serializable, so it fails if the keyed actor "
-                                        + actor.declaration().label() + " is on another node")
+                                what + " is not serializable, so it fails if the keyed actor " + actor.label()
+                                        + " is on another node")
                         .because(problem.reason(), problem.path())
-                        .help(problem.help().toArray(String[]::new)));
+                        .help(problem.help()));
     }
 }

@@ -64,18 +64,14 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
     }
 
     private static Optional<Handler> handler(Message message, ActorModel actor) {
-        return actor.allCases()
-                .filter(each -> each.message().equals(message))
-                .flatMap(each -> each.handled().stream())
-                .map(Handled::handler)
-                .findFirst();
+        return actor.handlersOf(message).map(Handled::handler).findFirst();
     }
 
     private static Violation hidden(Origin origin, String what, String methods, ActorModel actor) {
         return Violation.of(Code.PRIVATE_TYPE, origin, what + " is not accessible to generated code")
                 .because(actor.ref().name().simpleName() + " uses it in " + methods
                         + ", and is a separate class in the package of "
-                        + actor.declaration().label())
+                        + actor.label())
                 .help("remove private from the type and its enclosing classes, or make them public if they are in"
                         + " another package");
     }

@@ -76,7 +76,7 @@ public final class ProvidedParameterRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.SAME_SPEC,
                         constructor.origin(),
-                        "two constructors of " + actor.declaration().label() + " would both generate " + spec)
+                        "two constructors of " + actor.label() + " would both generate " + spec)
                 .because("@Provided parameters are not part of spec(...)")
                 .help(
                         "make one of them private;",

@@ -65,8 +65,7 @@ public final class RefusalRule implements Rule<ActorModel> {
         }
         return problems(model.get(), label, actor)
                 .limit(1)
-                .map(problem -> error.because(problem.reason(), problem.path())
-                        .help(problem.help().toArray(String[]::new)));
+                .map(problem -> error.because(problem.reason(), problem.path()).help(problem.help()));
     }
 
     private static Stream<SerializationProblem> problems(ExceptionModel exception, String label, ActorModel actor) {

@@ -43,7 +43,7 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
 
     private static boolean areOfSeveralTypes(List<Handler> handlers) {
         return handlers.stream()
-                        .map(HandledType::of)
+                        .map(Handler::messageType)
                         .map(TypeNames::erased)
                         .distinct()
                         .count()
@@ -62,7 +62,7 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
                                         handlers.stream().map(MethodLabel::of).toList())
                                 + ", and none of them is the most specific")
                 .because(handlers.stream()
-                        .map(each -> MethodLabel.of(each) + " takes " + formatter.label(HandledType.of(each)))
+                        .map(each -> MethodLabel.of(each) + " takes " + formatter.label(each.messageType()))
                         .toList())
                 .help("add a handler for " + names.get(0) + " itself:")
                 .withSnippet(MethodStub.handler(holder, first));

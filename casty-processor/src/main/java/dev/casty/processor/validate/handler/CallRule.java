@@ -8,7 +8,6 @@ import dev.casty.processor.model.CallModel.RequestRetention;
 import dev.casty.processor.model.CallModel.ResultHandler;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter.Role;
@@ -66,7 +65,7 @@ public final class CallRule implements Rule<ActorModel> {
     }
 
     private static Violation notDurable(String annotation, Origin origin, ActorModel actor) {
-        var label = actor.declaration().label();
+        var label = actor.label();
         return Violation.of(Code.CALLS_NEED_STATE, origin, label + " must be @Durable to use " + annotation)
                 .because("open calls and the ids of requests are stored in the actor's state")
                 .help("annotate " + label + " with @Durable");
@@ -86,9 +85,9 @@ public final class CallRule implements Rule<ActorModel> {
 
     private static Optional<Violation> resultType(Method method, Receiver receiver, Message message, ActorModel actor) {
         var result = method.parameters(Role.RESULT).get(0);
-        var reply = message.reply().withoutAnnotations().box();
+        var reply = message.reply().box();
         if (result.type() instanceof ParameterizedTypeName generic
-                && generic.typeArguments().get(0).withoutAnnotations().equals(reply)) {
+                && generic.typeArguments().get(0).equals(reply)) {
             return Optional.empty();
         }
         var expected = "Result<" + actor.formatter().label(reply) + ">";
@@ -136,7 +135,7 @@ public final class CallRule implements Rule<ActorModel> {
     private static Optional<Violation> check(RequestRetention retention, ActorModel actor) {
         if (!(actor.durability() instanceof Durability.Durable)) {
             return Optional.of(notDurable("@RequestRetention", retention.origin(), actor));
-        } else if (!(retention.time() instanceof Parsed time && time.duration().isPositive())) {
+        } else if (!retention.time().duration().isPositive()) {
             return Optional.of(Violation.of(
                             Code.RETENTION_OUT_OF_RANGE,
                             retention.origin(),

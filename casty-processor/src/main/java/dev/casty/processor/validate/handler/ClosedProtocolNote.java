@@ -15,6 +15,6 @@ final class ClosedProtocolNote {
                 .map(each -> TypeNames.of(each.type()) + ".class")
                 .collect(Collectors.joining(", "));
         return "@Actor(" + (members.size() == 1 ? values : "{" + values + "}") + ") closes the protocol of "
-                + actor.declaration().label();
+                + actor.label();
     }
 }

@@ -24,11 +24,11 @@ public final class DuplicateHandlerRule implements Rule<ActorModel> {
     private static Stream<Violation> check(BehaviorModel behavior, TypeFormatter formatter) {
         var first = new HashMap<TypeName, Handler>();
         var violations = Stream.<Violation>builder();
-        behavior.handlers().stream().filter(HandledType::isValid).forEach(each -> {
-            var earlier = first.putIfAbsent(HandledType.of(each), each);
+        behavior.handlers().stream().filter(Handler::hasValidMessage).forEach(each -> {
+            var earlier = first.putIfAbsent(each.messageType(), each);
             if (earlier != null) {
                 violations.add(
-                        twice(Conflict.of(earlier.method(), each.method()), formatter.label(HandledType.of(each))));
+                        twice(Conflict.of(earlier.method(), each.method()), formatter.label(each.messageType())));
             }
         });
         return violations.build();

@@ -42,8 +42,8 @@ public final class ErasureClashRule implements Rule<ActorModel> {
         boolean followsSeveral = actor.protocol().messages().stream().anyMatch(Message::followsSeveral);
         return actor.allBehaviors()
                 .flatMap(behavior -> behavior.handlers().stream()
-                        .filter(HandledType::isValid)
-                        .filter(handler -> !followsSeveral || !isEmitted(HandledType.of(handler)))
+                        .filter(Handler::hasValidMessage)
+                        .filter(handler -> !followsSeveral || !isEmitted(handler.messageType()))
                         .map(handler -> new BehaviorHandler(behavior, handler)));
     }
 
@@ -54,7 +54,7 @@ public final class ErasureClashRule implements Rule<ActorModel> {
     /** A handler and the behavior that it belongs to. */
     private record BehaviorHandler(BehaviorModel behavior, Handler handler) {
         TypeName type() {
-            return HandledType.of(handler);
+            return handler.messageType();
         }
 
         boolean contradicts(BehaviorHandler earlier) {

@@ -32,7 +32,7 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
 
     /** Returns whether the handler takes a valid message type that is outside the protocol. */
     static boolean isOutsideProtocol(Handler handler) {
-        return handler.acceptedMessages().isEmpty() && HandledType.isValid(handler);
+        return handler.acceptedMessages().isEmpty() && handler.hasValidMessage();
     }
 
     private static Violation notInProtocol(Handler handler, ActorModel actor) {
@@ -45,8 +45,7 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.NOT_IN_PROTOCOL,
                         parameter.origin(),
-                        MethodLabel.of(handler) + " takes " + type + ", which is not a message of "
-                                + actor.declaration().label())
+                        MethodLabel.of(handler) + " takes " + type + ", which is not a message of " + actor.label())
                 .because(ClosedProtocolNote.of(actor) + ": " + NameList.format(messages))
                 .help(help(actor, parameter, formatter));
     }

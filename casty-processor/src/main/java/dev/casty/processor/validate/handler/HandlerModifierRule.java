@@ -45,9 +45,8 @@ public final class HandlerModifierRule implements Rule<ActorModel> {
                         Code.PRIVATE_HANDLER,
                         method.origin(),
                         label + " cannot be called from the package "
-                                + actor.declaration().name().packageName())
-                .because("the calling code is generated in the package of "
-                        + actor.declaration().label())
+                                + actor.name().packageName())
+                .because("the calling code is generated in the package of " + actor.label())
                 .help("make the handler public");
     }
 

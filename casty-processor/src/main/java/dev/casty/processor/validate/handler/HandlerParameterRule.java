@@ -76,7 +76,7 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
                         MethodLabel.of(handler) + " takes " + formatter.label(extra.type()) + " " + extra.name()
                                 + " in addition to its message, but Casty has no value to pass for it")
                 .because("a handler takes one message, and optionally " + context + " and a ReplyTo<R>")
-                .help("make " + extra.name() + " part of the message, or a field of "
-                        + actor.declaration().label() + " that its constructor sets");
+                .help("make " + extra.name() + " part of the message, or a field of " + actor.label()
+                        + " that its constructor sets");
     }
 }

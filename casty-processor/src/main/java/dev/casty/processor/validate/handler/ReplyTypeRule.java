@@ -46,9 +46,7 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
 
     /** Returns the handler that determines the message's reply type. */
     private static Optional<Handler> definingHandler(Message message, ActorModel actor) {
-        return actor.allCases()
-                .filter(each -> each.message().equals(message))
-                .flatMap(each -> each.handled().stream())
+        return actor.handlersOf(message)
                 .filter(handled -> handled.replyMatch() == ReplyMatch.MATCHES)
                 .map(Handled::handler)
                 .findFirst();
@@ -95,7 +93,7 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
                 Code.REPLY_TYPES_DIFFER,
                 handler.method().origin(),
                 MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name
-                        + ", but elsewhere " + actor.declaration().label() + " replies " + expected);
+                        + ", but elsewhere " + actor.label() + " replies " + expected);
         return definingHandler(message, actor)
                 .map(first -> violation.because(MethodLabel.of(first) + " replies " + replyLabel(first, formatter)))
                 .orElse(violation)

@@ -30,7 +30,7 @@ public final class ContextParameterCheck {
                 MethodLabel.of(method) + " takes " + label(actor, parameter) + ", the context of another actor");
         return method.inherited() // the context may be correct for another actor that inherits the method
                 ? violation
-                        .because(actor.declaration().label() + ", whose context is " + own + ", inherits it")
+                        .because(actor.label() + ", whose context is " + own + ", inherits it")
                         .help("use ActorContext<?> " + parameter.name() + ", which works for every actor")
                 : violation.help(
                         "did you mean " + own + " " + parameter.name() + "?",

@@ -45,7 +45,7 @@ public final class DurableBehaviorRule implements Rule<ActorModel> {
 
     private static Violation lost(Field field, BehaviorState behavior, ActorModel actor) {
         var holder = behavior.declaration().name().simpleName();
-        var name = actor.declaration().name();
+        var name = actor.name();
         return Violation.of(
                         Code.LOST_BEHAVIOR_STATE,
                         field.origin(),

@@ -53,7 +53,7 @@ public final class DurableFieldRule implements Rule<ActorModel> {
                         actor.key() instanceof KeyModel.Keyed
                                 ? "remove final;" // another parameter would change the key
                                 : "remove final; or let the constructor of "
-                                        + actor.declaration().name().simpleName() + " take "
+                                        + actor.name().simpleName() + " take "
                                         + actor.formatter().label(field.type()) + " " + field.name() + ";",
                         "if it is not state, mark it transient");
     }

@@ -5,7 +5,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Event;
-import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Rule;
@@ -22,8 +21,7 @@ public final class EmitsRule implements Rule<ActorModel> {
             return Stream.of(Violation.of(
                             Code.MISPLACED_ANNOTATION,
                             log.origin(),
-                            "@EventLog has no effect, because "
-                                    + actor.declaration().label() + " emits no events")
+                            "@EventLog has no effect, because " + actor.label() + " emits no events")
                     .help("declare its events with @Emits, or remove @EventLog"));
         }
         if (!(actor.emits() instanceof Emits emits)) {
@@ -34,7 +32,7 @@ public final class EmitsRule implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> durable(ActorModel actor, Emits emits) {
-        var label = actor.declaration().label();
+        var label = actor.label();
         return actor.durability() instanceof Durable
                 ? Stream.empty()
                 : Stream.of(Violation.of(
@@ -59,7 +57,7 @@ public final class EmitsRule implements Rule<ActorModel> {
                     .limit(1)
                     .map(each -> invalid(emits, label, each.reason())
                             .because(each.path())
-                            .help(each.help().toArray(String[]::new)));
+                            .help(each.help()));
         });
     }
 
@@ -83,9 +81,7 @@ public final class EmitsRule implements Rule<ActorModel> {
 
     private static Stream<Violation> log(Emits emits) {
         var log = emits.log();
-        return log == null
-                        || log.value() instanceof Parsed parsed
-                                && parsed.duration().isPositive()
+        return log == null || log.value().duration().isPositive()
                 ? Stream.empty()
                 : Stream.of(Violation.of(
                                 Code.BAD_DURATION,

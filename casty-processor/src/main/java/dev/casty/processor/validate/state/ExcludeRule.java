@@ -26,7 +26,7 @@ public final class ExcludeRule implements Rule<ActorModel> {
     }
 
     private static Violation unknown(Exclude exclude, List<String> names, ActorModel actor) {
-        var actorName = actor.declaration().label();
+        var actorName = actor.label();
         var violation = Violation.of(
                 Code.UNKNOWN_EXCLUDE,
                 exclude.origin(),

@@ -49,8 +49,8 @@ public final class FollowerRule implements Rule<ActorModel> {
                                 Code.MISSING_FOLLOWER_KEY,
                                 follower.origin(),
                                 event + " cannot supply " + part + " for the key of " + label)
-                        .because("neither the event nor the key of "
-                                + actor.declaration().label() + " has a part with that name and type")
+                        .because("neither the event nor the key of " + actor.label()
+                                + " has a part with that name and type")
                         .help("add the component to " + event + ", or list the event in the @Ignores of " + label));
     }
 }

@@ -6,7 +6,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.MisplacedMigration;
 import dev.casty.processor.model.declaration.Declaration;
-import dev.casty.processor.model.type.KotlinType.Argument;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
@@ -76,7 +75,7 @@ public final class MigrationMethodRule implements Rule<ActorModel> {
     private static Optional<Violation> kotlinInput(ActorModel actor, Migration migration) {
         return actor.types().dataClass(migration.parameterType()).filter(any -> !migration.isOfSavedState()).stream()
                 .flatMap(data -> data.properties().stream())
-                .filter(each -> each.hasDefault() || !(each.restore() instanceof Argument))
+                .filter(each -> each.hasOwnValue())
                 .findFirst()
                 .map(each -> violation(
                                 migration,
@@ -91,7 +90,7 @@ public final class MigrationMethodRule implements Rule<ActorModel> {
             var first = problems.get(0);
             return Optional.of(violation(migration, "uses a type that is not serializable: " + first.reason())
                     .because(first.path())
-                    .help(first.help().toArray(String[]::new)));
+                    .help(first.help()));
         }
         return migration.isOfSavedState() || actor.types().shape(type) instanceof Product
                 ? Optional.empty()

@@ -53,11 +53,10 @@ final class MigrationResultCheck {
         var reader = nextReader(migration, output.stableName());
         if (reader.isEmpty()) {
             return Optional.of(violation(migration, "returns " + name + ", which would be lost")
-                    .because("neither a later migration nor a persisted field of "
-                            + actor.declaration().label() + " reads it")
+                    .because("neither a later migration nor a persisted field of " + actor.label() + " reads it")
                     .help("give the component the stored name of a field, or remove it"));
         }
-        return reader.filter(each -> !unannotated(each.type()).equals(unannotated(output.type())))
+        return reader.filter(each -> !each.type().equals(output.type()))
                 .map(each -> violation(
                                 migration,
                                 "returns " + name + " as " + formatter.label(output.type()) + ", but " + each.label()
@@ -93,7 +92,7 @@ final class MigrationResultCheck {
                         .filter(each -> each.stableName().equals(field))
                         .map(each -> each.type())
                         .findFirst();
-        return type.map(each -> new Reader(actor.declaration().label(), each));
+        return type.map(each -> new Reader(actor.label(), each));
     }
 
     private static Optional<TypeName> typeOf(String field, Stream<Component> components) {
@@ -101,9 +100,5 @@ final class MigrationResultCheck {
                 .filter(each -> each.stableName().equals(field))
                 .map(Component::type)
                 .findFirst();
-    }
-
-    private static String unannotated(TypeName type) {
-        return type.toString().replaceAll("@\\S+|\\s", "");
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Checks that a persisted field is serializable and accessible to generated code. If it is neither, only the first
@@ -47,13 +46,10 @@ final class PersistedFieldCheck {
                         field.origin(),
                         field.name() + " cannot be persisted: " + first.reason())
                 .because(problems.stream().map(SerializationProblem::path).toList())
-                .help(Stream.concat(
-                                Stream.of(
-                                        "if it is not state, mark it transient, or use @Durable(exclude = \""
-                                                + field.name() + "\");",
-                                        "otherwise " + first.help().get(0)),
-                                first.help().stream().skip(1))
-                        .toArray(String[]::new));
+                .help(
+                        "if it is not state, mark it transient, or use @Durable(exclude = \"" + field.name() + "\");",
+                        "otherwise " + first.help().get(0))
+                .help(first.help().stream().skip(1).toList());
     }
 
     private Violation inaccessible(Field field) {
@@ -61,7 +57,7 @@ final class PersistedFieldCheck {
         var fact = isPrivate
                 ? field.name() + " is private, so generated code cannot persist it"
                 : field.name() + " is not accessible from the package "
-                        + actor.declaration().name().packageName() + ", so generated code cannot persist it";
+                        + actor.name().packageName() + ", so generated code cannot persist it";
         return Violation.of(Code.PRIVATE_STATE, field.origin(), fact)
                 .help(
                         (isPrivate ? "remove private" : "make it public") + "; callers only have a "

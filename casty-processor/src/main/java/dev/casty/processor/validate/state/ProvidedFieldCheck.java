@@ -23,9 +23,7 @@ final class ProvidedFieldCheck {
     private final List<String> fieldNames;
 
     ProvidedFieldCheck(ActorModel actor) {
-        provisions = actor.constructors().stream()
-                .flatMap(each -> each.providedParameters().stream())
-                .toList();
+        provisions = actor.providedParameters().toList();
         fieldNames = actor.durability() instanceof Durable durable
                 ? durable.fields().stream().map(Field::name).toList()
                 : List.of();
@@ -44,8 +42,8 @@ final class ProvidedFieldCheck {
     }
 
     private static boolean holds(Field field, ProvidedParameter provision) {
-        var type = field.type().withoutAnnotations();
-        return type.equals(provision.parameter().type().withoutAnnotations())
+        var type = field.type();
+        return type.equals(provision.parameter().type())
                 && (field.name().equals(provision.parameter().name()) || !isValue(field));
     }
 

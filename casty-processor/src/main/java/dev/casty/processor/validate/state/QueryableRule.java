@@ -22,7 +22,7 @@ public final class QueryableRule implements Rule<ActorModel> {
             return Stream.of(violation(
                     field,
                     "is not part of the state, which is the result of the @SaveState method",
-                    "annotate " + actor.declaration().label() + " with @Queryable to expose the whole result"));
+                    "annotate " + actor.label() + " with @Queryable to expose the whole result"));
         } else if (!field.isPersisted()) {
             return Stream.of(violation(
                     field,

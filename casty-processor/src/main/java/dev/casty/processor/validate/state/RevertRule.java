@@ -1,6 +1,5 @@
 package dev.casty.processor.validate.state;
 
-import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Migration;
@@ -34,8 +33,8 @@ public final class RevertRule implements Rule<ActorModel> {
                 || !method.accessible()
                 || !method.typeParameters().isEmpty()
                 || method.parameters().size() != 1
-                || !same(revert.parameterType(), migration.method().returnType())
-                || !same(method.returnType(), migration.parameterType())) {
+                || !revert.parameterType().equals(migration.method().returnType())
+                || !method.returnType().equals(migration.parameterType())) {
             return invalid(
                     revert,
                     "it is not the inverse of " + migration.method().name(),
@@ -50,10 +49,6 @@ public final class RevertRule implements Rule<ActorModel> {
                     "remove it, or add a method with @Revert(to = " + later + ")");
         }
         return Optional.empty();
-    }
-
-    private static boolean same(TypeName first, TypeName second) {
-        return first.withoutAnnotations().equals(second.withoutAnnotations());
     }
 
     private static long count(Durability.Durable durable, int to) {

@@ -59,7 +59,7 @@ public final class StateMethodRule implements Rule<ActorModel> {
             return violation(
                     first,
                     "custom state needs one @SaveState method and one @LoadState method, but "
-                            + actor.declaration().label() + " has "
+                            + actor.label() + " has "
                             + durable.saves().size() + " and " + durable.loads().size());
         }
 
@@ -91,7 +91,7 @@ public final class StateMethodRule implements Rule<ActorModel> {
                             save.origin(),
                             "the result of " + MethodLabel.of(save) + " cannot be persisted: " + first.reason())
                     .because(problems.stream().map(SerializationProblem::path).toList())
-                    .help(first.help().toArray(String[]::new));
+                    .help(first.help());
         }
     }
 

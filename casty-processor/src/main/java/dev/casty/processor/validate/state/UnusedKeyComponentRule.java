@@ -33,7 +33,7 @@ public final class UnusedKeyComponentRule implements Rule<ActorModel> {
         var part = unused.part().name();
         var source = unused.source() instanceof KeySource.Component used
                 ? event + "." + used.name()
-                : "the key of " + actor.declaration().label();
+                : "the key of " + actor.label();
         return Violation.of(
                         Code.UNUSED_KEY_COMPONENT,
                         follower.origin(),

@@ -1,7 +1,6 @@
 package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.model.declaration.Visibility;
@@ -27,7 +26,7 @@ public final class ViewRule implements Rule<ActorModel> {
 
     private static Optional<Violation> method(ActorModel actor, ViewModel view) {
         var method = view.method();
-        var label = actor.declaration().label();
+        var label = actor.label();
         if (!(actor.key() instanceof KeyModel.Keyed keyed && keyed.isDurable())) {
             return invalid(
                     view, label + " is not both durable and keyed", "annotate " + label + " with @Durable and @Keyed");
@@ -53,7 +52,7 @@ public final class ViewRule implements Rule<ActorModel> {
 
     /** A version that doesn't exist yet would exempt a migration before it is written. */
     private static Optional<Violation> unknownStateVersion(ActorModel actor, ViewModel view) {
-        int current = actor.durability() instanceof Durability.Durable durable ? durable.version() : 1;
+        int current = actor.stateVersion();
         return view.unaffectedBy().stream()
                 .filter(each -> each < 2 || each > current)
                 .findFirst()

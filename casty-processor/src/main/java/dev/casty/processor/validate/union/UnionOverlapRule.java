@@ -79,14 +79,12 @@ final class UnionOverlapRule implements Rule<UnionModel> {
     private static Stream<String> handlers(ActorModel actor, Set<ClassName> overlapping, TypeFormatter formatter) {
         return actor.base().handlers().stream()
                 .filter(handler -> handler.acceptedMessages().stream().anyMatch(overlapping::contains))
-                .map(handler -> MethodLabel.of(handler) + " takes "
-                        + formatter.label(handler.messages().get(0).type()));
+                .map(handler -> MethodLabel.of(handler) + " takes " + formatter.label(handler.messageType()));
     }
 
     private static String name(Member member, TypeFormatter formatter) {
         return switch (member) {
-            case ActorMember(var actor, var origin) ->
-                formatter.label(actor.declaration().name());
+            case ActorMember(var actor, var origin) -> formatter.label(actor.name());
             case NestedUnion(var nested, var origin) ->
                 formatter.label(nested.declaration().name());
             default -> "";
