@@ -7,7 +7,7 @@ import dev.casty.postgres.PostgresJournal;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
-import dev.casty.runtime.actor.host.ShardedStates;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +103,7 @@ final class CommitCost {
                 sequence,
                 isSnapshot ? Kind.SNAPSHOT : Kind.CHANGE,
                 isSnapshot ? SNAPSHOT : CHANGE,
-                ShardedStates.receiptFor(durable));
+                CallbackReceipt.completing(durable));
         durable.join();
     }
 

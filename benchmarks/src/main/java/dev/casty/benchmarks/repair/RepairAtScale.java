@@ -8,7 +8,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.actor.host.ShardedStates;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class RepairAtScale {
         var entries = journal.read("/outlet-" + original).entries();
         var state =
                 new String(WakeTime.join(entries.stream().map(Entry::payload).toList()), StandardCharsets.ISO_8859_1);
-        var receipt = ShardedStates.receiptFor(new CompletableFuture<>());
+        var receipt = CallbackReceipt.completing(new CompletableFuture<>());
         shops.forEach(each -> {
             var payload =
                     state.replace(bytesOf(sequence), bytesOf(sequence ^ each)).getBytes(StandardCharsets.ISO_8859_1);

@@ -4,7 +4,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.Receipt;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -83,17 +83,8 @@ final class JournalAuthority implements Authority {
 
     private CompletableFuture<Register> write(String name, long version, byte[] value) {
         var refusal = new CompletableFuture<@Nullable JournalException>();
-        journal.append(PREFIX + name, version + 1, Entry.Kind.SNAPSHOT, value.clone(), new Receipt() {
-            @Override
-            public void safe() {
-                refusal.complete(null);
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                refusal.complete(cause);
-            }
-        });
+        var receipt = new CallbackReceipt(() -> refusal.complete(null), refusal::complete);
+        journal.append(PREFIX + name, version + 1, Entry.Kind.SNAPSHOT, value.clone(), receipt);
         return refusal.thenCompose(cause -> cause == null
                 ? CompletableFuture.completedFuture(new Register(version + 1, value))
                 : readNow(name).thenApply(register -> certain(register, version, cause)));

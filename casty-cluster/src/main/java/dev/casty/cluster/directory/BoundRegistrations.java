@@ -4,10 +4,9 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.runtime.storage.StableHash;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -154,17 +153,9 @@ final class BoundRegistrations {
         }
         bucket.changed.clear();
         var kind = isSnapshot ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
-        journal.append(bucket.key, ++bucket.records, kind, ByteBufUtil.getBytes(out), new Receipt() {
-            @Override
-            public void safe() {
-                loop.dispatch(() -> written(bucket));
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.schedule(RETRY_NANOS, () -> retry(bucket));
-            }
-        });
+        var receipt = new CallbackReceipt(
+                () -> loop.dispatch(() -> written(bucket)), cause -> loop.schedule(RETRY_NANOS, () -> retry(bucket)));
+        journal.append(bucket.key, ++bucket.records, kind, ByteBufUtil.getBytes(out), receipt);
     }
 
     private void write(ByteBuf out, Registration registration) {

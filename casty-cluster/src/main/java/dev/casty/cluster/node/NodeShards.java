@@ -19,6 +19,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ShardedStates;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ final class NodeShards implements ShardedStates {
                     path,
                     stored.sequence() + 1,
                     ShardedEntry.wrap(Entry.Kind.CHANGE, payload, noSpec),
-                    ShardedStates.receiptFor(written));
+                    CallbackReceipt.completing(written));
             return written;
         });
     }

@@ -3,7 +3,6 @@ package dev.casty.cluster.offline;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
 import dev.casty.cluster.ownership.ShardAssignment;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StaleJournalReset;
 import dev.casty.cluster.replicated.journal.StorageId;
 import dev.casty.cluster.replicated.paxos.Acceptor;
@@ -20,6 +19,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -212,7 +212,8 @@ final class ClusterRescue {
 
     private void write(OpenJournal journal, String key, Entry entry) {
         long sequence = journal.read(key).sequence() + 1;
-        journal.append(key, sequence, entry.kind(), entry.payload(), new FailureReceipt(cause -> failure = cause));
+        journal.append(
+                key, sequence, entry.kind(), entry.payload(), CallbackReceipt.ifFailed(cause -> failure = cause));
     }
 
     private void requireWritten(OpenJournal journal) {

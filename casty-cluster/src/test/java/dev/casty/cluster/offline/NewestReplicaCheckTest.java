@@ -9,7 +9,6 @@ import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.TestAssignments;
 import dev.casty.cluster.replicated.eventual.VersionStore;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StorageId;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
@@ -23,6 +22,7 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,7 +162,7 @@ class NewestReplicaCheckTest {
 
     private void write(String key, Entry entry, int... nodes) {
         for (int node : nodes) {
-            journals.get(node).append(key, 1, entry.kind(), entry.payload(), FailureReceipt.IGNORED);
+            journals.get(node).append(key, 1, entry.kind(), entry.payload(), CallbackReceipt.IGNORED);
             assertThat(journals.get(node).read(key).entries()).hasSize(1);
         }
     }

@@ -12,13 +12,13 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.replicated.eventual.VersionStore;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,7 @@ class ReplicaEditsTest {
                     long sequence = open.read(key(level)).sequence();
                     for (var each : entries) {
                         var kind = each == entries.getFirst() ? Entry.Kind.SNAPSHOT : each.kind();
-                        open.append(key(level), ++sequence, kind, each.payload(), FailureReceipt.IGNORED);
+                        open.append(key(level), ++sequence, kind, each.payload(), CallbackReceipt.IGNORED);
                     }
                 }
             }

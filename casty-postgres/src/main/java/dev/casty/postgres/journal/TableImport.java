@@ -3,7 +3,6 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.Receipt;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
@@ -19,6 +18,7 @@ import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.request.RequestColumns;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.sql.SQLException;
@@ -113,17 +113,8 @@ public final class TableImport implements AutoCloseable {
 
     private static EntryRun run(String key, int range, List<Entry> entries) {
         var refusal = new AtomicReference<JournalException>();
-        var receipt = new Receipt() {
-            @Override
-            public void safe() {
-                // The entry is durable only when the transaction commits.
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                refusal.set(cause);
-            }
-        };
+        // The entry is durable only when the transaction commits.
+        var receipt = CallbackReceipt.ifFailed(refusal::set);
         var claim = range < 0 ? null : new Claim(range, 0);
         var appended = new ArrayList<PendingEntry>();
         for (var each : entries) {

@@ -10,6 +10,7 @@ import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -195,7 +196,7 @@ record NodeStates(
             return CompletableFuture.completedFuture(false);
         }
         var written = new CompletableFuture<Boolean>();
-        own.append(path, sequence, Entry.Kind.CHANGE, payload, ShardedStates.receiptFor(written));
+        own.append(path, sequence, Entry.Kind.CHANGE, payload, CallbackReceipt.completing(written));
         environment.wakeAt(WakeTime.of(payload), own);
         return written;
     }

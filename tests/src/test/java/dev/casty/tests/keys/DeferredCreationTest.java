@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.fixtures.Storage;
@@ -65,7 +65,7 @@ class DeferredCreationTest {
     /** Makes the journal forget a deleted key's sequence number, as PostgreSQL's maintenance does. */
     private static void purgeIfDeleted(OpenJournal journal, String key) {
         if (journal.read(key).entries().isEmpty()) {
-            journal.append(key, 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
+            journal.append(key, 1, Entry.Kind.DELETION, new byte[0], CallbackReceipt.IGNORED);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.casty.cluster.replicated.coordination;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.ownership.AuthorityReader;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
 import dev.casty.cluster.replicated.journal.StorageId;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
@@ -11,6 +10,7 @@ import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Collection;
@@ -113,7 +113,7 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
     private void recordId(long id) {
         var bytes = ByteBufUtil.getBytes(Unpooled.buffer().writeLong(id));
         // No need to wait: the journal writes this before any replica.
-        var receipt = new FailureReceipt(cause -> LOG.warn(
+        var receipt = CallbackReceipt.ifFailed(cause -> LOG.warn(
                 "{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}."
                         + " Check the disk",
                 node,

@@ -12,7 +12,6 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.replicated.eventual.VersionMessages.Sender;
 import dev.casty.cluster.replicated.eventual.VersionStore.LocalReplica;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.journal.StateReplication;
 import dev.casty.cluster.replicated.versions.VectorVersion;
 import dev.casty.cluster.replicated.versions.VersionedState;
@@ -28,6 +27,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -282,7 +282,7 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
             replica.peerVersions.put(from.storageId(), after);
             replica.current = replica.current.with(entry, after);
             replica.ownership = new Object();
-            store.writeChange(key, replica, entry, FailureReceipt.IGNORED);
+            store.writeChange(key, replica, entry, CallbackReceipt.IGNORED);
             actors.retire(key);
             acknowledge(from, key, after);
         } else if (!replica.current.version().includes(after)) {

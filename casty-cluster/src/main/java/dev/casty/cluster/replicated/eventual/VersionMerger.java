@@ -5,13 +5,13 @@ import dev.casty.cluster.Mergeable;
 import dev.casty.cluster.hosting.ShardedActors;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.replicated.eventual.VersionStore.LocalReplica;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.versions.VectorVersion.Relation;
 import dev.casty.cluster.replicated.versions.VersionedState;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.StateMergeRequest;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -136,7 +136,7 @@ final class VersionMerger {
             // The local state stays as it is, so only its version changes.
             replica.current = ours.withVersion(joined);
             replica.lastMerged = List.of(replica.current, theirs);
-            store.writeSnapshot(key, replica, FailureReceipt.IGNORED);
+            store.writeSnapshot(key, replica, CallbackReceipt.IGNORED);
             if (!merged) {
                 publishOverwritten(key, theirs);
             }
@@ -150,7 +150,7 @@ final class VersionMerger {
         replica.base = null;
         replica.lastMerged = List.of();
         replica.ownership = new Object();
-        store.writeSnapshot(key, replica, FailureReceipt.IGNORED);
+        store.writeSnapshot(key, replica, CallbackReceipt.IGNORED);
         actors.retire(key);
     }
 

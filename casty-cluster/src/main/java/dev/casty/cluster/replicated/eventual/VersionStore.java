@@ -1,7 +1,6 @@
 package dev.casty.cluster.replicated.eventual;
 
 import dev.casty.cluster.hosting.ShardedEntry;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.versions.VectorVersion;
 import dev.casty.cluster.replicated.versions.VersionedState;
 import dev.casty.cluster.shard.Shard;
@@ -15,6 +14,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -242,7 +242,7 @@ public final class VersionStore {
                     if (stored != null) {
                         replica.sequenceUnknown = false;
                         replica.sequence = stored.sequence();
-                        writeSnapshot(key, replica, FailureReceipt.IGNORED);
+                        writeSnapshot(key, replica, CallbackReceipt.IGNORED);
                     }
                 }));
     }
@@ -256,7 +256,7 @@ public final class VersionStore {
         });
         if (replica != null && !replica.sequenceUnknown) {
             journal.append(
-                    PREFIX + key, replica.sequence + 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
+                    PREFIX + key, replica.sequence + 1, Entry.Kind.DELETION, new byte[0], CallbackReceipt.IGNORED);
         }
     }
 }

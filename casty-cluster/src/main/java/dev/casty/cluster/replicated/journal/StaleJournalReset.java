@@ -2,6 +2,7 @@ package dev.casty.cluster.replicated.journal;
 
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.Comparator;
 import java.util.List;
 
@@ -47,6 +48,6 @@ public final class StaleJournalReset {
     }
 
     private static void append(OpenJournal journal, String key, long sequence, Entry.Kind kind) {
-        journal.append(key, sequence, kind, new byte[0], FailureReceipt.IGNORED);
+        journal.append(key, sequence, kind, new byte[0], CallbackReceipt.IGNORED);
     }
 }

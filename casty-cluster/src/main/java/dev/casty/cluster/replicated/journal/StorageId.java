@@ -5,6 +5,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ public final class StorageId {
         }
         long id = random.nextLong(1, Long.MAX_VALUE);
         var entry = entryOf(id);
-        journal.append(KEY, journal.read(KEY).sequence() + 1, entry.kind(), entry.payload(), FailureReceipt.IGNORED);
+        journal.append(KEY, journal.read(KEY).sequence() + 1, entry.kind(), entry.payload(), CallbackReceipt.IGNORED);
         if (journal.read(KEY).entries().isEmpty()) {
             throw new JournalFullException(
                     "the journal rejected its first record, the ID by which other nodes know it. If its disk is full,"

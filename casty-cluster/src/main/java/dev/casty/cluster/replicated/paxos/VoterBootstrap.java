@@ -4,9 +4,8 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -269,19 +268,12 @@ public final class VoterBootstrap {
         writing = true;
         var out = Unpooled.buffer().writeBoolean(isCommitted);
         VoterConfig.writeStores(out, agreed);
-        journal.append(KEY, ++recordCount, Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out), new Receipt() {
-            @Override
-            public void safe() {
-                loop.execute(() -> onWritten(agreed, isCommitted));
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                loop.execute(() -> warn("Failed to store the initial founders in the journal; retrying: "
-                        + cause.getMessage() + ". The cluster can't form until that succeeds. Check the disk"));
-                loop.schedule(INTERVAL_NANOS, () -> retryWrite(agreed, isCommitted));
-            }
+        var receipt = new CallbackReceipt(() -> loop.execute(() -> onWritten(agreed, isCommitted)), cause -> {
+            loop.execute(() -> warn("Failed to store the initial founders in the journal; retrying: "
+                    + cause.getMessage() + ". The cluster can't form until that succeeds. Check the disk"));
+            loop.schedule(INTERVAL_NANOS, () -> retryWrite(agreed, isCommitted));
         });
+        journal.append(KEY, ++recordCount, Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out), receipt);
     }
 
     /** Reads the record count back after a failed write, and retries. Gives up if the journal can't be read either. */

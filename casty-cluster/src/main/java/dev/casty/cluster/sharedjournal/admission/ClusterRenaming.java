@@ -3,7 +3,7 @@ package dev.casty.cluster.sharedjournal.admission;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.actor.host.ShardedStates;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ public final class ClusterRenaming {
 
     private static void write(OpenJournal journal, long sequence, byte[] id) {
         var written = new CompletableFuture<Boolean>();
-        journal.append(KEY, sequence, Entry.Kind.SNAPSHOT, id, ShardedStates.receiptFor(written));
+        journal.append(KEY, sequence, Entry.Kind.SNAPSHOT, id, CallbackReceipt.completing(written));
         try {
             written.join();
         } catch (CompletionException e) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
@@ -13,6 +12,7 @@ import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ class ExternalAuthorityTest {
     @Test
     void aJournalFromAClusterWithFoundersIsRejected() {
         var entry = VoterConfigStore.entryOf(VoterConfig.of(List.of(1L)));
-        journal.append(VoterConfigStore.KEY, 1, entry.kind(), entry.payload(), FailureReceipt.IGNORED);
+        journal.append(VoterConfigStore.KEY, 1, entry.kind(), entry.payload(), CallbackReceipt.IGNORED);
 
         assertThatThrownBy(() -> verify(new InMemoryAuthority(), new ClusterIdentity()))
                 .isInstanceOf(IllegalStateException.class)

@@ -2,7 +2,6 @@ package dev.casty.cluster.replicated.eventual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.cluster.replicated.versions.VectorVersion;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
@@ -12,6 +11,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class VersionStoreTest {
         var replica = store.getOrCreate(KEY);
         var entry = new Entry(Entry.Kind.CHANGE, new byte[] {0, 1});
         replica.current = replica.current.with(entry, replica.current.version().incremented(1, agenda.now()));
-        store.writeChange(KEY, replica, entry, FailureReceipt.IGNORED);
+        store.writeChange(KEY, replica, entry, CallbackReceipt.IGNORED);
     }
 
     private VectorVersion written() {

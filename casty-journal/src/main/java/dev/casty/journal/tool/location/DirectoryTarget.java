@@ -3,6 +3,7 @@ package dev.casty.journal.tool.location;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.storage.file.offline.StagedJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.runtime.storage.journal.ConvertedState;
 import dev.casty.runtime.storage.journal.StoredStates;
 import java.io.IOException;
@@ -12,22 +13,12 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryTarget implements CopyTarget {
     private final StagedJournal staged;
     private volatile @Nullable JournalException failure;
+    /** Only records failures, because closing the journal waits until all entries are durable. */
+    private final Receipt receipt = CallbackReceipt.ifFailed(cause -> failure = failure == null ? cause : failure);
 
     DirectoryTarget(StagedJournal staged) {
         this.staged = staged;
     }
-
-    private final Receipt receipt = new Receipt() {
-        @Override
-        public void safe() {
-            // Closing the journal waits until all entries are durable.
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            failure = failure == null ? cause : failure;
-        }
-    };
 
     @Override
     public void put(ConvertedState state) {

@@ -2,9 +2,7 @@ package dev.casty.runtime.actor.host;
 
 import dev.casty.ActorSpec;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,21 +54,6 @@ public interface ShardedStates {
     /** Returns the time left on this node's lease, or null if it takes none. */
     @Nullable
     Duration lease();
-
-    /** Returns a receipt that completes a future. */
-    static Receipt receiptFor(CompletableFuture<Boolean> written) {
-        return new Receipt() {
-            @Override
-            public void safe() {
-                written.complete(true);
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                written.completeExceptionally(cause);
-            }
-        };
-    }
 
     /**
      * Drops this node's copies of the shards that have moved away, and waits for the replicas of its own shards to catch up. Completes

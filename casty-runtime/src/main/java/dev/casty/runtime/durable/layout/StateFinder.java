@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.layout;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.actor.host.ShardedStates;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -119,7 +119,7 @@ final class StateFinder {
 
     private static CompletableFuture<?> writeMarker(OpenJournal journal, String key) {
         var written = new CompletableFuture<Boolean>();
-        journal.append(key, 1, Entry.Kind.SNAPSHOT, new byte[] {1}, ShardedStates.receiptFor(written));
+        journal.append(key, 1, Entry.Kind.SNAPSHOT, new byte[] {1}, CallbackReceipt.completing(written));
         // Another node may have been faster.
         return written.exceptionallyCompose(failure -> journal.readAsync(key)
                 .thenCompose(stored -> exists(stored)

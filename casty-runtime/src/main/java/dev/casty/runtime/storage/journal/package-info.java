@@ -1,6 +1,6 @@
 /**
- * Internal types that all journals share, beyond the public SPI: a base class for wrappers, and the interfaces through
- * which tools read, convert and scrub their states.
+ * Internal types that all journals share, beyond the public SPI: a base class for wrappers, a receipt, and the
+ * interfaces through which tools read, convert and scrub their states.
  */
 @NullMarked
 package dev.casty.runtime.storage.journal;
