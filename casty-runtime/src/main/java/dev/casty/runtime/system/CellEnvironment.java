@@ -78,6 +78,9 @@ final class CellEnvironment implements Environment {
     private final TopLevelActors actors;
     private final SystemShutdown shutdown;
     private final @Nullable OpenJournal journal;
+    /** The journal if it holds all states, otherwise null. */
+    private final @Nullable OpenJournal completeJournal;
+
     private final @Nullable SystemHost host;
     private final LocalAddresses addresses;
     private final TopLevelSpawner spawner;
@@ -114,6 +117,8 @@ final class CellEnvironment implements Environment {
         this.actors = actors;
         this.journal = journal;
         this.host = host;
+        // A cluster node's journal holds all states only if it is shared, and then it maps paths to keys.
+        completeJournal = host == null || journal instanceof StoredPaths ? journal : null;
         dispatcher = platform.dispatcher();
         events = new EventBus(config.name(), platform.clock(), platform.scheduler(), platform.callbacks(), listeners);
         shutdown = new SystemShutdown(config, platform, actors, listeners, journal, host == null);
@@ -136,10 +141,8 @@ final class CellEnvironment implements Environment {
         if (requests != null) {
             requests.startExpiry(effects.retentionClock()::earliestMillis);
         }
-        // A cluster node's journal holds all states only if it is shared, and then it maps paths to keys.
-        var complete = host == null || journal instanceof StoredPaths ? journal : null;
         queries = new SystemQueries(
-                complete,
+                completeJournal,
                 host == null ? "/" : "shared:/",
                 platform,
                 config.askTimeout(),
@@ -234,17 +237,17 @@ final class CellEnvironment implements Environment {
 
     @Override
     public @Nullable LogStore logStore() {
-        return host == null || journal instanceof StoredPaths ? ReadModels.logOf(journal) : null;
+        return ReadModels.logOf(completeJournal);
     }
 
     @Override
     public @Nullable StoredCopies storedCopies() {
-        return host == null || journal instanceof StoredPaths ? ReadModels.copiesOf(journal) : null;
+        return ReadModels.copiesOf(completeJournal);
     }
 
     @Override
     public @Nullable RequestStore requestStore() {
-        return host == null || journal instanceof StoredPaths ? ReadModels.requestsOf(journal) : null;
+        return ReadModels.requestsOf(completeJournal);
     }
 
     @Override

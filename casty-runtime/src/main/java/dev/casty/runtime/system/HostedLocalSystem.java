@@ -45,13 +45,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
 public final class HostedLocalSystem extends LocalSystem implements HostedSystem {
-    private HostedLocalSystem(SystemConfig config, Platform platform, SystemHost host) {
-        super(config, platform, open(config), host);
-    }
-
     /** Starts the system. The host starts its reminders separately. */
-    public static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
-        return new HostedLocalSystem(config, platform, host);
+    public HostedLocalSystem(SystemConfig config, Platform platform, SystemHost host) {
+        super(config, platform, open(config), host);
     }
 
     // ---- actors

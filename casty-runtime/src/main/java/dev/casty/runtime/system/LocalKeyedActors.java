@@ -7,14 +7,12 @@ import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.readmodel.keys.JournalKeys;
 import dev.casty.runtime.readmodel.keys.StoredKeys;
 import dev.casty.spi.KeyType;
-import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Target;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** The keyed actors of a system that is not part of a cluster. Thread-safe. */
-final class LocalKeyedActors implements KeyedSystem {
+final class LocalKeyedActors {
 
     private final Environment environment;
     private final BlockingReads reads;
@@ -27,8 +25,7 @@ final class LocalKeyedActors implements KeyedSystem {
         this.reads = reads;
     }
 
-    @Override
-    public Target keyedTarget(KeyType<?> key, String name) {
+    Target target(KeyType<?> key, String name) {
         if (!checked.contains(key)) {
             SpawnRules.checkSpec(key.spec(name), true, name, environment);
             checked.add(key);
@@ -36,17 +33,7 @@ final class LocalKeyedActors implements KeyedSystem {
         return PathTarget.ofKey(environment, name, key.type());
     }
 
-    @Override
-    public boolean hasState(KeyType<?> key, String name) {
-        return stored(key).hasState(name);
-    }
-
-    @Override
-    public Stream<String> namesWithState(KeyType<?> key) {
-        return stored(key).names();
-    }
-
-    private StoredKeys stored(KeyType<?> key) {
+    StoredKeys stored(KeyType<?> key) {
         var journal = environment.journal("/");
         if (journal == null) {
             throw new IllegalStateException(key.type().name() + " is @Durable, but the system has no journal:"

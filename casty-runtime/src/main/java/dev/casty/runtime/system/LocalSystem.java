@@ -347,16 +347,16 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     @Override
     public final Target keyedTarget(KeyType<?> key, String name) {
-        return keyed.keyedTarget(key, name);
+        return keyed.target(key, name);
     }
 
     @Override
     public final boolean hasState(KeyType<?> key, String name) {
-        return keyed.hasState(key, name);
+        return keyed.stored(key).hasState(name);
     }
 
     @Override
     public final Stream<String> namesWithState(KeyType<?> key) {
-        return keyed.namesWithState(key);
+        return keyed.stored(key).names();
     }
 }

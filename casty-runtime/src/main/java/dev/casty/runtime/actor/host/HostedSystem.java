@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     /** Starts the local system of a node. */
     static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
-        return HostedLocalSystem.start(config, platform, host);
+        return new HostedLocalSystem(config, platform, host);
     }
 
     // ---- actors

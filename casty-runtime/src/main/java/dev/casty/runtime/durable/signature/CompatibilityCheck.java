@@ -61,40 +61,32 @@ final class CompatibilityCheck {
     }
 
     private void compare(TypeShape written, TypeShape read, Location location) {
-        if (written instanceof Unknown || read instanceof Unknown) {
-            return;
-        }
-        boolean isReadable = switch (read) {
-            case Unknown any -> true;
-            case Encoded codec -> !(written instanceof Encoded) || written.equals(codec);
-            case Scalar value -> written instanceof Scalar other && isReadable(other, value);
-            case Elements elements -> {
-                if (written instanceof Elements(var element, var isOptional)) {
-                    compare(element, elements.element(), new Location("an element", location));
-                    yield true;
-                }
-                yield isBytes(written) && elements.element() instanceof Scalar value && value.isIn(NUMBERS);
-            }
-            case Entries(var key, var value) -> {
-                if (written instanceof Entries other) {
-                    compare(other.key(), key, new Location("a key", location));
-                    compare(other.value(), value, new Location("a value", location));
-                    yield true;
-                }
-                yield false;
-            }
-            case Composite parts -> {
-                if (written instanceof Composite other && other.isSealed() == parts.isSealed()) {
-                    compareLater(new Pair(other, parts), location);
-                    yield true;
-                }
-                yield false;
-            }
-        };
-        if (!isReadable) {
+        if (written instanceof Elements before && read instanceof Elements now) {
+            compare(before.element(), now.element(), new Location("an element", location));
+        } else if (written instanceof Entries before && read instanceof Entries now) {
+            compare(before.key(), now.key(), new Location("a key", location));
+            compare(before.value(), now.value(), new Location("a value", location));
+        } else if (written instanceof Composite before
+                && read instanceof Composite now
+                && before.isSealed() == now.isSealed()) {
+            compareLater(new Pair(before, now), location);
+        } else if (!(written instanceof Unknown) && !isReadableAsWhole(written, read)) {
             throw new CodecException(
                     location + " was written as " + TypeShape.label(written) + ", but is now " + TypeShape.label(read));
         }
+    }
+
+    /** Compares two types that have no corresponding parts. */
+    private static boolean isReadableAsWhole(TypeShape written, TypeShape read) {
+        return switch (read) {
+            case Unknown any -> true;
+            case Encoded codec -> !(written instanceof Encoded) || written.equals(codec);
+            case Scalar value -> written instanceof Scalar other && isReadable(other, value);
+            case Elements elements ->
+                isBytes(written) && elements.element() instanceof Scalar value && value.isIn(NUMBERS);
+            case Entries entries -> false;
+            case Composite parts -> false;
+        };
     }
 
     private static boolean isReadable(Scalar written, Scalar read) {

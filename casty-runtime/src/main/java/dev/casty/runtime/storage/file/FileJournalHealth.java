@@ -4,7 +4,6 @@ import dev.casty.journal.Obstacle;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,13 +61,10 @@ final class FileJournalHealth {
 
     /** Returns the most severe current problem. */
     Optional<Obstacle> worst() {
-        return Stream.of(
-                        Optional.ofNullable(failure),
-                        stall(),
-                        Optional.ofNullable(rejection),
-                        Optional.ofNullable(spareFailure))
-                .flatMap(Optional::stream)
-                .findFirst();
+        return Optional.ofNullable(failure)
+                .or(this::stall)
+                .or(() -> Optional.ofNullable(rejection))
+                .or(() -> Optional.ofNullable(spareFailure));
     }
 
     private Optional<Obstacle> stall() {

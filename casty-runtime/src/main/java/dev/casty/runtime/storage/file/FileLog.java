@@ -146,16 +146,12 @@ public final class FileLog implements CommitJournal, Scrubbing {
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         var append = toAppend(key, sequence, kind, payload, receipt);
-        if (!queue.submit(new EntryTask(append, receipt), append.bytes())) {
-            receipt.failed(closed());
-        }
+        submit(new EntryTask(append, receipt), append.bytes(), receipt);
     }
 
     @Override
     public void append(String key, long sequence, Draft change) {
-        if (!queue.submit(new DraftTask(key, sequence, change), change.maxBytes())) {
-            change.failed(closed());
-        }
+        submit(new DraftTask(key, sequence, change), change.maxBytes(), change);
     }
 
     @Override
@@ -169,9 +165,12 @@ public final class FileLog implements CommitJournal, Scrubbing {
                 .map(each -> toAppend(
                         each.key(), each.sequence(), each.kind(), each.content().finish(), receipt))
                 .toList();
-        if (!queue.submit(
-                new GroupTask(entries, receipt),
-                entries.stream().mapToLong(LogWriter.Append::bytes).sum())) {
+        long bytes = entries.stream().mapToLong(LogWriter.Append::bytes).sum();
+        submit(new GroupTask(entries, receipt), bytes, receipt);
+    }
+
+    private void submit(Task task, long bytes, Receipt receipt) {
+        if (!queue.submit(task, bytes)) {
             receipt.failed(closed());
         }
     }

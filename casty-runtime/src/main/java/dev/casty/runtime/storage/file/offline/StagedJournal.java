@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -72,16 +71,10 @@ public final class StagedJournal implements Closeable {
 
     private static void delete(Path subdirectory) throws IOException {
         if (Files.isDirectory(subdirectory)) {
-            for (var each : files(subdirectory)) {
-                Files.delete(each);
+            for (var each : new DiskStorage(subdirectory).list()) {
+                Files.delete(subdirectory.resolve(each));
             }
             Files.delete(subdirectory);
-        }
-    }
-
-    private static List<Path> files(Path directory) throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.toList();
         }
     }
 
@@ -99,11 +92,12 @@ public final class StagedJournal implements Closeable {
     /** Moves the files into place. The first segment goes last, because recovery rejects a journal that lacks it. */
     public void commit() throws IOException {
         journal.close();
-        var segments = files(staging).stream()
-                .filter(each -> Segment.isSegment(each.getFileName().toString()))
-                .sorted(Comparator.reverseOrder())
-                .toList();
-        move(staging.resolve(SyncMark.NAME));
+        var segments = new DiskStorage(staging)
+                .list().stream()
+                        .filter(Segment::isSegment)
+                        .sorted(Comparator.reverseOrder())
+                        .toList();
+        move(SyncMark.NAME);
         for (var each : segments) {
             move(each);
         }
@@ -111,8 +105,8 @@ public final class StagedJournal implements Closeable {
         close();
     }
 
-    private void move(Path file) throws IOException {
-        Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    private void move(String name) throws IOException {
+        Files.move(staging.resolve(name), directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Deletes any files that are still staged, and releases the lock. */
