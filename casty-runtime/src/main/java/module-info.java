@@ -38,6 +38,7 @@ module dev.casty {
     exports dev.casty.runtime.actor.telemetry to
             dev.casty.cluster;
     exports dev.casty.runtime.dispatch to
+            dev.casty.cluster,
             dev.casty.testkit;
     exports dev.casty.runtime.durable.effects.stream to
             dev.casty.cluster;

@@ -5,11 +5,12 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.SharedCommitJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.request.RequestRow;
@@ -132,17 +133,6 @@ final class SimulatedDatabase {
         return isDown || disconnected.contains(node);
     }
 
-    /** Completes one future with the outcome of another. */
-    static <T> void forward(CompletableFuture<T> from, CompletableFuture<T> to) {
-        var unused = from.whenComplete((value, failure) -> {
-            if (failure == null) {
-                to.complete(value);
-            } else {
-                to.completeExceptionally(failure);
-            }
-        });
-    }
-
     private void transmit(int node, long work, Runnable onArrival) {
         long delay = MIN_DELAY_NANOS + random.nextLong(MAX_DELAY_NANOS - MIN_DELAY_NANOS);
         if (random.nextDouble() < stallProbability) {
@@ -154,18 +144,6 @@ final class SimulatedDatabase {
                 onArrival.run();
             }
         });
-    }
-
-    private record Acknowledgement(CompletableFuture<Boolean> result) implements Receipt {
-        @Override
-        public void safe() {
-            result.complete(true);
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            result.completeExceptionally(cause);
-        }
     }
 
     private final class Connection implements SharedCommitJournal, ReadModels {
@@ -193,7 +171,7 @@ final class SimulatedDatabase {
                 }
                 var unused = result.whenComplete((value, failure) -> transmit(node, 0, () -> {
                     generation = answeredIn;
-                    forward(result, response);
+                    Completions.forward(result, response);
                 }));
             });
             scheduler.scheduleCheck(
@@ -208,8 +186,8 @@ final class SimulatedDatabase {
         public void commit(Commit commit) {
             var sent = commit.sealed();
             var receipt = commit.receipt();
-            CompletableFuture<Boolean> written =
-                    call(result -> sent.withReceipt(new Acknowledgement(result)).submitTo(delegate));
+            CompletableFuture<Boolean> written = call(result ->
+                    sent.withReceipt(CallbackReceipt.completing(result)).submitTo(delegate));
             var unused = written.whenComplete((ignored, failure) -> {
                 if (failure instanceof JournalException cause) {
                     receipt.failed(cause);
@@ -221,7 +199,7 @@ final class SimulatedDatabase {
 
         @Override
         public CompletableFuture<Stored> readAsync(String key) {
-            return call(result -> forward(delegate.readAsync(key), result));
+            return call(result -> Completions.forward(delegate.readAsync(key), result));
         }
 
         @Override
@@ -231,17 +209,17 @@ final class SimulatedDatabase {
 
         @Override
         public CompletableFuture<Long> fence(int range, long token) {
-            return call(result -> forward(delegate.fence(range, token), result));
+            return call(result -> Completions.forward(delegate.fence(range, token), result));
         }
 
         @Override
         public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
-            return call(result -> forward(delegate.keys(ranges), result));
+            return call(result -> Completions.forward(delegate.keys(ranges), result));
         }
 
         @Override
         public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
-            return call(result -> forward(delegate.due(ranges, nowMillis, againMillis, max), result));
+            return call(result -> Completions.forward(delegate.due(ranges, nowMillis, againMillis, max), result));
         }
 
         @Override
@@ -270,7 +248,7 @@ final class SimulatedDatabase {
 
                 @Override
                 public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {
-                    return call(result -> forward(store.find(actor, id), result));
+                    return call(result -> Completions.forward(store.find(actor, id), result));
                 }
 
                 @Override

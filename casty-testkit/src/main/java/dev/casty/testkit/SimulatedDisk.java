@@ -3,7 +3,6 @@ package dev.casty.testkit;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
@@ -11,8 +10,10 @@ import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.concurrent.CompletableFuture;
@@ -86,36 +87,20 @@ final class SimulatedDisk implements Journal {
     /** Returns a new disk with the same contents. This disk must not be open. */
     SimulatedDisk copy() {
         var copy = new MemoryJournal();
+        // The in-memory journal writes synchronously, so there is nothing to wait for.
+        var receipt = CallbackReceipt.ifFailed(cause -> {
+            throw cause;
+        });
         try (var from = journal.open();
                 var to = copy.open()) {
             for (var key : from.keys()) {
                 long number = 0;
                 for (var each : from.read(key).entries()) {
-                    to.append(key, ++number, each.kind(), each.payload(), new CopyReceipt());
+                    to.append(key, ++number, each.kind(), each.payload(), receipt);
                 }
             }
         }
         return new SimulatedDisk(scheduler, copy);
-    }
-
-    private static final class LostReceipt implements Receipt {
-        @Override
-        public void safe() {}
-
-        @Override
-        public void failed(JournalException cause) {}
-    }
-
-    private static final class CopyReceipt implements Receipt {
-        @Override
-        public void safe() {
-            // The in-memory journal writes synchronously, so there is nothing to wait for.
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            throw cause;
-        }
     }
 
     /** Returns this disk as the journal of a single process, which treats a shared journal differently. */
@@ -180,7 +165,7 @@ final class SimulatedDisk implements Journal {
             }
             whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
                 if (mayWrite()) {
-                    var written = hasStalled() ? commit.sealed().withReceipt(new LostReceipt()) : commit;
+                    var written = hasStalled() ? commit.sealed().withReceipt(CallbackReceipt.IGNORED) : commit;
                     written.submitTo(journal);
                 }
             });
@@ -204,7 +189,7 @@ final class SimulatedDisk implements Journal {
                 return query.get();
             }
             var result = new CompletableFuture<T>();
-            whenIdle(0, () -> SimulatedDatabase.forward(query.get(), result));
+            whenIdle(0, () -> Completions.forward(query.get(), result));
             return result;
         }
 

@@ -1,6 +1,7 @@
 package dev.casty.cluster.link;
 
 import dev.casty.cluster.membership.Peer;
+import dev.casty.runtime.dispatch.Completions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -132,9 +132,7 @@ public final class PeerRequests {
     }
 
     private static String reasonOf(Throwable failure) {
-        var cause = failure instanceof CompletionException
-                ? Objects.requireNonNullElse(failure.getCause(), failure)
-                : failure;
+        var cause = Completions.unwrap(failure);
         return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
     }
 

@@ -20,6 +20,7 @@ import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.host.Watcher;
+import dev.casty.runtime.dispatch.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -71,15 +72,7 @@ record ClusterHost(
             return SystemHost.super.readForInspection(path); // a node-local actor, on a node with a shared journal
         }
         var found = new CompletableFuture<Stored>();
-        wiring.loop.execute(() -> {
-            var unused = wiring.sharding.peekState(path).whenComplete((stored, failure) -> {
-                if (failure == null) {
-                    found.complete(stored);
-                } else {
-                    found.completeExceptionally(failure);
-                }
-            });
-        });
+        wiring.loop.execute(() -> Completions.forward(wiring.sharding.peekState(path), found));
         return found;
     }
 

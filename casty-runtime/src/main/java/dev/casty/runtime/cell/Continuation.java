@@ -6,10 +6,10 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.durable.ActorInstance;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -55,16 +55,11 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         observed = cell.observe(MessageInfo.Kind.CONTINUATION, "");
     }
 
-    /** Returns the exception with which a stage has failed, given the one that a dependent stage sees. */
-    static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
-
     /** Enqueues this continuation. Called once, on any thread. */
     @Override
     public void onOutcome(@Nullable Object reply, @Nullable Throwable thrown) {
         hasFailed = thrown != null;
-        outcome = thrown == null ? reply : unwrap(thrown);
+        outcome = thrown == null ? reply : Completions.unwrap(thrown);
         if (observed != null) {
             observed.markEnqueued(message());
         }

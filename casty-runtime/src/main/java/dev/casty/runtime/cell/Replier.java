@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.saga.GetResult;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -144,7 +145,7 @@ final class Replier {
         }
         stage.whenComplete((reply, later) -> {
             if (later != null) {
-                stageFailed(cell, ask, message, Continuation.unwrap(later));
+                stageFailed(cell, ask, message, Completions.unwrap(later));
             } else if (ask != null) {
                 cell.whenDurable(HeldReply.of(ask, reply));
             }
@@ -181,8 +182,8 @@ final class Replier {
     private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
         var early = new CompletableFuture<@Nullable Void>();
         stage.whenComplete((result, failure) -> {
-            if (failure != null && !early.completeExceptionally(Continuation.unwrap(failure))) {
-                stageFailed(cell, null, message, Continuation.unwrap(failure));
+            if (failure != null && !early.completeExceptionally(Completions.unwrap(failure))) {
+                stageFailed(cell, null, message, Completions.unwrap(failure));
             }
         });
         early.complete(null);

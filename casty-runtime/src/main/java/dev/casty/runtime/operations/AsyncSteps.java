@@ -2,12 +2,12 @@ package dev.casty.runtime.operations;
 
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.dispatch.Completions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +46,7 @@ final class AsyncSteps {
     <T, R> CompletableFuture<R> detach(CompletableFuture<T> source, Function<T, CompletableFuture<R>> next) {
         var result = this.<R>newFuture();
         if (!result.isDone()) {
-            forward(
+            Completions.forward(
                     source.handle((value, failure) -> true)
                             .thenComposeAsync(done -> source.thenCompose(next), platform.callbacks()),
                     result);
@@ -122,21 +122,8 @@ final class AsyncSteps {
                 .thenApply(any -> futures.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Completes {@code target} with the outcome of {@code source}. */
-    static <T> void forward(CompletableFuture<T> source, CompletableFuture<T> target) {
-        var unused = source.whenComplete((value, failure) -> {
-            if (failure == null) {
-                target.complete(value);
-            } else {
-                target.completeExceptionally(failure);
-            }
-        });
-    }
-
     static String reason(Throwable failure) {
-        var cause = failure instanceof CompletionException
-                ? Objects.requireNonNullElse(failure.getCause(), failure)
-                : failure;
+        var cause = Completions.unwrap(failure);
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 

@@ -1,6 +1,7 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.inspect.MigrationResult;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.SagaActor;
@@ -76,7 +77,7 @@ final class BulkMigration {
     CompletableFuture<MigrationResult> run() {
         var scan = new StateScan(rewrites.calls(), rewrites.actors().states().isShared(), this::report)
                 .run(AdminWire.Call.VERSIONS, type.stableName(), NodeRewrites.Version::read, this::visit);
-        AsyncSteps.forward(scan.thenApply(any -> totals()), result);
+        Completions.forward(scan.thenApply(any -> totals()), result);
         return result;
     }
 

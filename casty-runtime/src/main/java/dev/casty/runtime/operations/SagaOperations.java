@@ -8,6 +8,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.inspect.SagaOverview;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Resolve;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +179,7 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
 
     /** Turns the failures that have changed nothing into an {@link IllegalStateException} with the reason. */
     private static Throwable explain(String path, Throwable failure) {
-        var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        var cause = Completions.unwrap(failure);
         if (cause instanceof AskException ask && !ask.mayHaveBeenProcessed()) {
             return new IllegalStateException(
                     path

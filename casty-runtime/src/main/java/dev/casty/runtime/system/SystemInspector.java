@@ -19,6 +19,7 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellInspection;
 import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.durable.effects.repair.ActorClasses;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.storage.file.FileLog;
@@ -212,16 +213,9 @@ final class SystemInspector implements Inspector {
         var timeout = platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> read.complete(EMPTY));
         actor.runInTurn(() -> {
             timeout.cancel();
-            if (read.isDone()) {
-                return;
+            if (!read.isDone()) {
+                Completions.forward(journal.readAsync(path), read);
             }
-            var unused = journal.readAsync(path).whenComplete((stored, failure) -> {
-                if (failure == null) {
-                    read.complete(stored);
-                } else {
-                    read.completeExceptionally(failure);
-                }
-            });
         });
         return read;
     }
