@@ -132,6 +132,7 @@ final class SpotCheck {
     }
 
     Stream<Health.Reason> health() {
-        return Stream.ofNullable(finding).map(Finding::warning);
+        var found = finding;
+        return found == null ? Stream.empty() : Stream.of(found.warning());
     }
 }

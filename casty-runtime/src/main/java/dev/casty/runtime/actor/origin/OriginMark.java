@@ -25,18 +25,20 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
     private static final ThreadLocal<@Nullable OriginMark> OF_CALLBACK = new ThreadLocal<>();
 
     /** Saves other programs a lookup for each send. A thread that has a mark has also seen this write. */
-    private static boolean isInUse;
+    private static final class InUse {
+        static boolean value;
+    }
 
     public OriginMark {
         enable();
     }
 
     public static void enable() {
-        isInUse = true;
+        InUse.value = true;
     }
 
     public static boolean isInUse() {
-        return isInUse;
+        return InUse.value;
     }
 
     /** Runs the callbacks of an ask's future, whose messages get the mark of that ask. */
@@ -51,7 +53,7 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
     }
 
     public static @Nullable OriginMark ofCallback() {
-        return isInUse ? OF_CALLBACK.get() : null;
+        return isInUse() ? OF_CALLBACK.get() : null;
     }
 
     public boolean isEnforced() {

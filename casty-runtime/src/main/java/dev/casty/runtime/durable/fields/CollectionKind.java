@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What the class of a collection reveals about the parts of it that aren't stored. */
+/** Classifies a collection by the parts of it that aren't stored. */
 enum CollectionKind {
     /** A modifiable collection of the JDK that consists of its elements. */
     PLAIN,

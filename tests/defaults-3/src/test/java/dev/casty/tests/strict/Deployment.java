@@ -31,7 +31,7 @@ record Deployment(
         ClusterSimulation.runWithSharedJournal(2, NODES, sim -> test.accept(of(sim)));
     }
 
-    private static Deployment of(ClusterSimulation sim) {
+    static Deployment of(ClusterSimulation sim) {
         var script = new Script();
         IntStream.range(0, NODES).forEach(each -> sim.provide(each, Script.class, script));
         sim.advance(Duration.ofSeconds(10));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a user sees once the faults of a run have ended, and the oracle that judges it.
+ * The results that a user sees once the faults of a run have ended, and the oracle that judges them.
  *
  * @param holds the stuck effects, a saga's reason to wait for an operator, and the error of a client's last attempt
  * @param hazards the health warnings about code that may lose or duplicate data
