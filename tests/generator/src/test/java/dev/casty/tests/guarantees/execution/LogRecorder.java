@@ -33,7 +33,7 @@ final class LogRecorder extends AppenderBase<ILoggingEvent> implements AutoClose
     @Override
     protected void append(ILoggingEvent line) {
         if (recorder != null && line.getLevel().isGreaterOrEqual(Level.WARN) && threads.test(Thread.currentThread())) {
-            recorder.add(new Warning(recorder.now(), line.getFormattedMessage()));
+            recorder.add(new Warning(recorder.peek(), line.getFormattedMessage()));
         }
     }
 

@@ -40,6 +40,12 @@ public final class Recorder {
         return new Moment(++moments, now, now + clockOffsetMillis);
     }
 
+    /** Like {@link #now}, but shares the next moment's id. Some warnings are logged once in a JVM, and must not renumber a run. */
+    synchronized Moment peek() {
+        long now = millis.getAsLong();
+        return new Moment(moments + 1, now, now + clockOffsetMillis);
+    }
+
     synchronized void clockMoved(long byMillis) {
         clockOffsetMillis += byMillis;
     }
