@@ -106,6 +106,33 @@ class HazardReportsTest {
         void ended(GetResult call, Result<SagaStatus> result) {}
     }
 
+    /** The compiler takes a record's method for one that makes only calls. */
+    record Debit() {
+        void makeAndFail(HazardLoanContext ctx, StepId id) {
+            HazardFundRef.of(ctx, 1).once(id.toString()).ask(new Change(-1));
+            throw new IllegalStateException("an outage");
+        }
+    }
+
+    @Saga
+    @Keyed("hazard_loan")
+    @Prefix("HazardLoan")
+    abstract static class Loan {
+        Loan(int number) {}
+
+        @Start
+        void place(PayOut order) {}
+
+        @Step(undo = "refund", timeout = "10s")
+        void pay(HazardLoanContext ctx, StepId id) {
+            new Debit().makeAndFail(ctx, id);
+        }
+
+        void refund(HazardLoanContext ctx, StepId id) {
+            HazardFundRef.of(ctx, 1).once(id.forUndo().toString()).ask(new Change(1));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "NONE, declare whether it can be undone",
@@ -125,6 +152,17 @@ class HazardReportsTest {
             assertThat(sim.system().health().reasons())
                     .filteredOn(each -> each.text().contains(report))
                     .hasSize(1);
+        });
+    }
+
+    @Test
+    void theAskOfAStepThatTimesOutWithoutAnUndoIsReported() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            HazardLoanRef.of(sim.system(), 1).ask(new PayOut());
+            sim.advance(Duration.ofSeconds(20));
+
+            assertThat(HazardFundRef.of(sim.system(), 1).ask(new Change(0))).isEqualTo(99);
+            assertThat(sim.system().health().toString()).contains("undo its abandoned step");
         });
     }
 

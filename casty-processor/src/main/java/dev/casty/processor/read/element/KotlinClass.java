@@ -1,7 +1,5 @@
 package dev.casty.processor.read.element;
 
-import static dev.casty.processor.read.element.Annotations.values;
-
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.metadata.ClassMetadata;
@@ -54,16 +52,18 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
     /** Metadata of another kind than 1 describes a file or a lambda, and shrinkers strip its data. */
     private static Optional<KotlinClass> decode(TypeElement type) {
         return Annotations.find(type, METADATA)
-                .filter(each -> values(each, "k", Integer.class).allMatch(kind -> kind == 1))
-                .filter(each -> !values(each, "d1").isEmpty())
+                .filter(each -> Annotations.values(each, "k", Integer.class).allMatch(kind -> kind == 1))
+                .filter(each -> !Annotations.values(each, "d1").isEmpty())
                 .map(each -> MetadataDecoder.bundled()
                         .decode(
-                                values(each, "mv", Integer.class)
+                                Annotations.values(each, "mv", Integer.class)
                                         .mapToInt(Integer::intValue)
                                         .toArray(),
-                                values(each, "d1", String.class).toArray(String[]::new),
-                                values(each, "d2", String.class).toArray(String[]::new),
-                                values(each, "xi", Integer.class).findFirst().orElse(0)))
+                                Annotations.values(each, "d1", String.class).toArray(String[]::new),
+                                Annotations.values(each, "d2", String.class).toArray(String[]::new),
+                                Annotations.values(each, "xi", Integer.class)
+                                        .findFirst()
+                                        .orElse(0)))
                 .map(each -> new KotlinClass(type, each));
     }
 

@@ -146,8 +146,24 @@ final class SagaDriver<R extends @Nullable Object> {
     void interrupt(Next next) throws Exception {
         if (next != Next.NOTHING) {
             session.sender.get().retryOwnDeliveries();
+            reportAbandonedRequests();
         }
         perform(next, false);
+    }
+
+    /** Older defaults skip the undo of an uncommitted step whose body seems to make only calls. */
+    private void reportAbandonedRequests() {
+        var step = status().step();
+        boolean isAbandoned = status().phase() == SagaStatus.Phase.RUNNING
+                && !state().step().equals(step)
+                && state().completed().stream().noneMatch(each -> each.step().equals(step));
+        if (isAbandoned && !session.waitsInDoubt()) {
+            new StepRequests(session.activation, step)
+                    .receivers()
+                    .forEach(each -> SagaHazard.KEPT_CHANGE.report(
+                            session.activation,
+                            "doesn't undo its abandoned step " + step + ", which may have changed " + each));
+        }
     }
 
     /**

@@ -10,7 +10,7 @@ enum SagaHazard {
                     + " of the defaults requires"),
     HIDDEN_ATTEMPT(
             "Check that, and declare the step with pointOfNoReturn = true to have such a saga wait for an operator"),
-    REFUSED_AFTER_CHANGE("Check that actor, and make each change in a step of its own"),
+    KEPT_CHANGE("Check that actor, and make each change in a step of its own"),
     UNMATCHED_UNDO("Check that actor, and make each change with ctx.call(...) in a step of its own"),
     HELD_UNDO("Resend or drop it, and make each change with ctx.call(...) in a step of its own"),
     OUTSIDE_OF_STEPS("Check the receiver, and move that work into a step with an undo method"),

@@ -317,7 +317,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             if (session.waitsInDoubt() && each.getValue() <= 1) {
                 return change;
             }
-            SagaHazard.REFUSED_AFTER_CHANGE.report(
+            SagaHazard.KEPT_CHANGE.report(
                     session.activation,
                     "doesn't undo its refused step " + driver.state().step() + ", which " + change);
         }
