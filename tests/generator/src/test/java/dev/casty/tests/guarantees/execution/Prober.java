@@ -22,6 +22,7 @@ import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.TransactionCommitted;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -115,16 +116,20 @@ final class Prober {
 
     /**
      * Asks the node on which the actor runs, because a former replica keeps an outdated history. If there is none,
-     * takes the newest history of all nodes.
+     * takes the history that most nodes have. The highest entry number only breaks a tie, because numbering can start again.
      */
     private void inspect(String name, ActorRef actor) {
         var owners = deployment.nodes().stream()
                 .filter(node -> await(node.inspector().actor(actor.path())).isPresent())
                 .toList();
         var nodes = owners.isEmpty() ? deployment.nodes() : owners;
-        nodes.stream()
+        var histories = nodes.stream()
                 .flatMap(node -> await(node.inspector().history(actor.path())).stream())
-                .max(Comparator.comparingLong(Prober::lastEntry))
+                .toList();
+        var numbers = histories.stream().map(Prober::lastEntry).toList();
+        histories.stream()
+                .max(Comparator.comparingInt((StateHistory each) -> Collections.frequency(numbers, lastEntry(each)))
+                        .thenComparingLong(Prober::lastEntry))
                 .ifPresent(history -> record(name, history.pending()));
     }
 
