@@ -23,6 +23,7 @@ class SchemaGateTest {
         gate.Loan has isbn: String
         gate.Loan has note: String?
         gate.Loan has status: String
+        gate.Member answers gate.Ping: void
         gate.Member becomes Closed: gate.Member${'$'}Closed
         gate.Member keeps card: String?
         gate.Member keeps loan: gate.Loan?
@@ -35,6 +36,7 @@ class SchemaGateTest {
         gate.Member takes gate.Ping: gate.Ping
         gate.Member${'$'}Closed has reason: String
         gate.Member${'$'}Closed has since: int
+        gate.Migrated answers gate.Ping: void
         gate.Migrated keeps first: String
         gate.Migrated keeps last: String
         gate.Migrated needs ()
