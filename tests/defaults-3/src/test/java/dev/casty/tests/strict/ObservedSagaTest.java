@@ -68,7 +68,7 @@ class ObservedSagaTest {
 
             assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
             assertThat(payers).extracting(on::gainOf).containsOnly(0L);
-            assertThat(on.hazards()).contains("keeps a part of the undo");
+            assertThat(on.hazards()).contains("keeps a part of the undo", "may not have happened");
         });
     }
 

@@ -122,6 +122,8 @@ final class UndoGuard {
             } else if (changes != 1 || count > 1 || requests.hasDoubtfulCall(request.path())) {
                 throw stop("asks " + request.path() + ", which the step "
                         + (changes == 0 ? "hasn't changed" : "may have changed only in part"));
+            } else {
+                reportIfDoubtful(request.path()); // it may also refund a second request that was never made
             }
         } catch (RuntimeException e) {
             failure = e;
