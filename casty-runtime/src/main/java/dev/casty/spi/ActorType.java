@@ -200,6 +200,19 @@ public abstract class ActorType<A, R extends ActorRef> {
         return false;
     }
 
+    /**
+     * Returns the stable names of a saga's steps, in their order. The list is empty if the class was compiled by an older
+     * annotation processor that doesn't record them.
+     */
+    public List<String> sagaSteps() {
+        return List.of();
+    }
+
+    /** Returns the {@link #sagaSteps} that are {@code @Retired}. */
+    public List<String> retiredSagaSteps() {
+        return List.of();
+    }
+
     /** Returns the names of the fields and message components that {@code @Sensitive} redacts. */
     public Set<String> sensitive() {
         return Set.of();
