@@ -49,7 +49,8 @@ module dev.casty {
             dev.casty.journal.tool,
             dev.casty.testkit;
     exports dev.casty.runtime.durable.layout to
-            dev.casty.cluster;
+            dev.casty.cluster,
+            dev.casty.postgres;
     exports dev.casty.runtime.durable.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;

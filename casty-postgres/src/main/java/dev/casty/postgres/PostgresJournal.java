@@ -22,6 +22,7 @@ import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
 import dev.casty.postgres.journal.TableUpgrade;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.runtime.storage.tenure.Tenure;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -70,6 +71,9 @@ public final class PostgresJournal implements SharedJournal {
 
     /** Creates connectors to the database that was last opened; null until then. */
     private volatile @Nullable Function<Purpose, Connector> connectors;
+
+    /** Null unless the journal was last opened for a handover. */
+    private volatile @Nullable Tenure tenure;
 
     private PostgresJournal(Database database, Duration lease, boolean migrates, int readers, boolean handsOver) {
         this.handsOver = handsOver;
@@ -312,6 +316,12 @@ public final class PostgresJournal implements SharedJournal {
         return opened.apply(purpose);
     }
 
+    /** Whether a newer instance is in charge of the background work that belongs to no class of the application. */
+    boolean isSuperseded() {
+        var turns = tenure;
+        return turns != null && turns.isSuperseded("");
+    }
+
     private OpenOptions options() {
         int version = new QueryableStates().areWanted() ? Schema.STATES : Schema.ACTORS;
         return new OpenOptions(lease, version, migrates, readers, false, handsOver);
@@ -320,6 +330,7 @@ public final class PostgresJournal implements SharedJournal {
     @Override
     public OpenJournal open() {
         var log = PostgresLog.open(database, options());
+        tenure = log.tenure();
         connectors = log::connector;
         return log;
     }

@@ -83,7 +83,8 @@ public final class PostgresOutbox implements AutoCloseable {
                     journal.connector(OutboxPoller.PURPOSE).andThen(sequence::reconcile),
                     connection,
                     sequence,
-                    journal.database().timeout());
+                    journal.database().timeout(),
+                    journal::isSuperseded);
             var destination =
                     new Destination(connection.tables(), connector, database, sequence, poller::expectMessage);
             return new PostgresOutbox(destination, messages, poller);

@@ -158,6 +158,30 @@ class HandoverTest {
         }
     }
 
+    /** Waiting for all turns before a switch would deadlock here, because the asked actor is kept out meanwhile. */
+    @Test
+    void aHandlerCanAskAnotherActorAfterTheLeaseHasMoved() {
+        try (var old = start();
+                var next = start()) {
+            var hasBegun = new CompletableFuture<Boolean>();
+            var mayAsk = new CompletableFuture<Boolean>();
+            var seen = new CompletableFuture<Long>();
+            credit(old, 2, 1);
+            var asking = PurseRef.of(old, 1).askAsync(new Purse.Run(() -> {
+                hasBegun.complete(true);
+                mayAsk.join();
+                seen.complete(balance(old, 2));
+            }));
+            hasBegun.join();
+
+            credit(next, 2, 10);
+            var same = PurseRef.of(next, 1).askAsync(new Purse.Run(() -> {}));
+            mayAsk.complete(true);
+
+            assertThat(List.of(asking.join(), seen.join(), same.join())).containsExactly(1L, 11L, 2L);
+        }
+    }
+
     @Test
     void aChildHandlesItsMessagesBeforeItsOutdatedParentRestarts() {
         try (var old = start();
@@ -373,9 +397,7 @@ class HandoverTest {
     void aConfirmationIsNotWrittenWhileItsActorIsBusyInAnotherInstance() {
         try (var system = start()) {
             var mayReceive = new CompletableFuture<Boolean>();
-            var isReplaced = new CompletableFuture<Long>();
             PurseRef.of(system, 2).send(new Purse.Run(mayReceive::join));
-            PurseRef.of(system, 1).ask(new Purse.ObserveStop(isReplaced::complete));
             PurseRef.of(system, 1).ask(new Purse.Pay(2, 5));
             var sequence = "SELECT sequence FROM $.casty_actor WHERE key = '/purse-1'";
             var before = sql.value(sequence);
@@ -386,7 +408,7 @@ class HandoverTest {
             awaitHeartbeats(3);
             mayReceive.complete(true);
 
-            assertThat(isReplaced).succeedsWithin(Eventually.LIMIT);
+            awaitHeartbeats(40); // longer than a quiet actor keeps its bookkeeping
             assertThat(sql.value(sequence)).isEqualTo(before);
             sql.run("DELETE FROM $.casty_writer WHERE id = 1 << 30");
             assertThat(List.of(balance(system, 1), balance(system, 2))).containsExactly(-5L, 6L);

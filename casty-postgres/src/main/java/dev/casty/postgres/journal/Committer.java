@@ -1,9 +1,11 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.journal.Due;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableStates;
+import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
@@ -18,6 +20,7 @@ import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.LoadBatch;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.request.RequestColumns;
@@ -107,15 +110,15 @@ final class Committer implements AutoCloseable {
         return inDoubt != null && inDoubt.runs().stream().anyMatch(query::dependsOn);
     }
 
-    /**
-     * Runs work other than a batch that must be ordered with the batches. It runs once on the writer's connection,
-     * while this process has the lease.
-     */
-    <T> T perform(ConnectionPool.Use<T> work) throws SQLException {
+    /** Polls on the writer's connection, in order with the batches and while this process has the lease. */
+    Due poll(DueQuery query) throws SQLException {
         long deadline = deadline(System.nanoTime());
         return onConnection(connection -> {
+            if (handover != null && !handover.polls(connection)) {
+                return new Due(List.of(), WakeTime.NEVER); // each tenure begins with a poll
+            }
             requireLease(connection, deadline);
-            return work.run(connection);
+            return query.execute(connection, handover == null ? null : handover.duties());
         });
     }
 
@@ -337,9 +340,6 @@ final class Committer implements AutoCloseable {
 
     private void beginOutage(SQLException error, long startNanos) {
         isAvailable = false;
-        if (handover != null) {
-            handover.connectionLost();
-        }
         sessions.drop(error);
         if (outageSince == 0) {
             outageSince = startNanos;
@@ -355,6 +355,9 @@ final class Committer implements AutoCloseable {
 
     private void failPermanently(LeaseLostException cause) {
         terminalFailure = cause;
+        if (handover != null) {
+            handover.tenure().close();
+        }
         isAvailable = false;
         health.reportFatal(String.valueOf(cause.getMessage()));
     }

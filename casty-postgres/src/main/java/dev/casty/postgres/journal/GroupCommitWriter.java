@@ -256,7 +256,7 @@ final class GroupCommitWriter implements AutoCloseable {
 
     private void execute(DueQuery query) {
         try {
-            query.complete(committer.perform(query::execute));
+            query.complete(committer.poll(query));
         } catch (SQLException e) {
             if (SqlErrorKind.of(e) == SqlErrorKind.UNAVAILABLE) {
                 query.failAsUnavailable(e);

@@ -26,6 +26,7 @@ import dev.casty.postgres.readmodel.LogReconciliation;
 import dev.casty.postgres.readmodel.LoggedClasses;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.ViewRegistry;
+import dev.casty.runtime.durable.spec.Release;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class JournalConnections implements AutoCloseable {
         this.options = options;
         this.isShared = isShared;
         var types = options.isTool() ? null : TypeIndex.load();
-        classes = types == null ? List.of() : types.identifyingClasses();
+        classes = types == null ? List.of() : Release.of(types).lines();
         readModels = new ReadModelTables(types == null ? List.of() : types.all().values(), database.tables());
         handover = options.handsOver() && !isShared ? new Handover(holder, options.lease(), options.heartbeat()) : null;
         registry = new ViewRegistry(holder, mayHavePeers(), options.lease());

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class OutboxPoller implements AutoCloseable {
 
     private final ActorSystem system;
     private final Duration timeout;
+    private final BooleanSupplier isSuperseded;
     private final BackgroundLoop loop = new BackgroundLoop("casty-postgres-outbox", this::poll);
     private final OutboxCensus census = new OutboxCensus(System::nanoTime);
     private final IdleBackoff idle =
@@ -39,6 +41,7 @@ public final class OutboxPoller implements AutoCloseable {
     private final OutboxSequence sequence;
     private Cancellable healthCheck = () -> {};
     private volatile boolean isStarted;
+    private volatile long lastEnqueueNanos = System.nanoTime();
 
     // Confined to the thread.
     private final Reconnecting<DatabaseConnection> connections;
@@ -52,7 +55,9 @@ public final class OutboxPoller implements AutoCloseable {
             Connector connector,
             DatabaseConnection first,
             OutboxSequence sequence,
-            Duration timeout) {
+            Duration timeout,
+            BooleanSupplier isSuperseded) {
+        this.isSuperseded = isSuperseded;
         this.sequence = sequence;
         this.system = system;
         this.timeout = timeout;
@@ -78,6 +83,7 @@ public final class OutboxPoller implements AutoCloseable {
 
     /** Notes that a transaction has enqueued a message, and may commit it at any time. */
     public void expectMessage() {
+        lastEnqueueNanos = System.nanoTime();
         if (idle.reset()) {
             wake();
         }
@@ -119,6 +125,9 @@ public final class OutboxPoller implements AutoCloseable {
         }
         sequence.recheck(connection);
         long start = System.nanoTime();
+        if (isSuperseded.getAsBoolean() && start - lastEnqueueNanos > MAX_IDLE_PAUSE.toNanos()) {
+            return PollPacer.POLL_MILLIS; // the newer instance has found this one's messages by now
+        }
         var outcome = transfer.step(table, UUID.randomUUID());
         connections.succeeded();
         monitor.transferSucceeded();

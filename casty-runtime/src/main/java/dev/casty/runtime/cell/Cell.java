@@ -169,11 +169,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    void afterSharedTurn() {
-        environment().revalidation().afterTurn(this);
-    }
-
-    @Override
     void beforeSuspension() {
         LifecycleWaits.beforeSuspension(this);
     }
@@ -181,9 +176,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     void handle(Object element) {
         if (hasCold()) {
-            if (!Revalidation.admits(this, element)) {
-                return;
-            }
             HandlerInvoker.warnIfBypassed(this, element);
             if (UnfinishedWork.owesReplies(this)) {
                 turn().commitCallbacks();
@@ -642,10 +634,16 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         Children.list(this).forEach(visitor);
     }
 
+    /** Like {@link #runInTurn}, for a task that uses the state. */
+    void runWithLease(Runnable task) {
+        runInTurn(() -> LeaseGate.run(gate(), true, task));
+    }
+
     /** Runs an action in the actor's turn, if it has deliveries or reminders. */
     public void withEffects(Consumer<ActorEffects> action) {
         if (persistence() != null) {
-            runInTurn(() -> CellEffects.ifPresent(this, action));
+            runInTurn(() ->
+                    CellEffects.ifPresent(this, effects -> LeaseGate.run(gate(), false, () -> action.accept(effects))));
         }
     }
 

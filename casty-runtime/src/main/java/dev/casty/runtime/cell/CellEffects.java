@@ -38,10 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class CellEffects implements EffectHost {
     private final Cell cell;
     private final Turn turn;
+    private final @Nullable LeaseGate gate;
 
     private CellEffects(Cell cell) {
         this.cell = cell;
         turn = cell.turn();
+        gate = cell.gate();
     }
 
     /** Returns a durable cell's effects, creating them if it has none for its current state. */
@@ -61,8 +63,7 @@ final class CellEffects implements EffectHost {
 
     /** Runs the work that is due. */
     static void remind(Cell cell) {
-        Revalidation.requestIfInDoubt(cell);
-        ifPresent(cell, ActorEffects::wake);
+        LeaseGate.run(cell.gate(), false, () -> ifPresent(cell, ActorEffects::wake));
     }
 
     static void ifPresent(Cell cell, Consumer<ActorEffects> action) {
@@ -229,7 +230,7 @@ final class CellEffects implements EffectHost {
             return;
         }
         var path = child.path();
-        root.runInTurn(() -> {
+        root.runWithLease(() -> {
             var persistence = root.persistence();
             if (persistence != null && persistence.isLoaded() && !root.isStopped()) {
                 of(root).descendantHasReminders(path, hasReminders);
@@ -298,13 +299,8 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public void runInTurn(Runnable task) {
-        cell.runInTurn(task);
-    }
-
-    @Override
-    public void revalidateSoon() {
-        Revalidation.requestIfInDoubt(cell);
+    public void runInTurn(boolean isForCaller, Runnable task) {
+        cell.runInTurn(gate == null ? task : () -> LeaseGate.run(gate, isForCaller, task));
     }
 
     @Override

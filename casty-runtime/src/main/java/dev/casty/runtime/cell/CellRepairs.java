@@ -13,6 +13,7 @@ import dev.casty.runtime.durable.parts.PendingErasure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -41,8 +42,11 @@ public final class CellRepairs {
 
     /** Lists an actor's effects. The result is empty if the actor doesn't have its state in memory. */
     public static CompletableFuture<Optional<List<EffectReport>>> list(Cell cell, EffectListing listing) {
-        return inTurn(cell, result -> {
-            var persistence = loaded(cell);
+        return inTurn(cell::runInTurn, result -> {
+            var persistence = cell.persistence() == null
+                            || cell.turn().persistence().recovery().isInDoubt()
+                    ? null
+                    : loaded(cell);
             var parts = persistence == null ? null : persistence.state().partsIfAny();
             result.complete(Optional.ofNullable(persistence)
                     .map(state -> parts != null && parts.hasEffects()
@@ -52,7 +56,7 @@ public final class CellRepairs {
     }
 
     public static CompletableFuture<ActorRepair.Outcome> repair(Cell cell, ActorRepair repair) {
-        return inTurn(cell, result -> {
+        return inTurn(cell::runWithLease, result -> {
             var persistence = loaded(cell);
             if (persistence == null) {
                 result.complete(ActorRepair.Outcome.unfinished("it is stopping, or has not recovered its state"));
@@ -67,7 +71,7 @@ public final class CellRepairs {
      * the reason for its failure.
      */
     public static CompletableFuture<String> rewrite(Cell cell, boolean erases) {
-        return inTurn(cell, result -> {
+        return inTurn(cell::runWithLease, result -> {
             var persistence = loaded(cell);
             if (persistence == null
                     || !cell.isRunning()
@@ -88,7 +92,7 @@ public final class CellRepairs {
 
     /** Erases a relay's messages for one receiver. The result is as for {@link #rewrite}. */
     public static CompletableFuture<String> eraseRelayed(Cell cell, String receiver) {
-        return inTurn(cell, result -> {
+        return inTurn(cell::runWithLease, result -> {
             var persistence = loaded(cell);
             if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
                 result.complete(NOT_RUNNING);
@@ -150,12 +154,13 @@ public final class CellRepairs {
     /** Begins a restart. The result is the reason for a refusal, or an empty string. */
     public static CompletableFuture<String> restart(Cell cell) {
         return inTurn(
-                cell, result -> result.complete(Supervisor.of(cell).restartNow() ? "" : "it has no running instance"));
+                cell::runWithLease,
+                result -> result.complete(Supervisor.of(cell).restartNow() ? "" : "it has no running instance"));
     }
 
     /** Begins a passivation. The result is the reason for a refusal, or an empty string. */
     public static CompletableFuture<String> passivate(Cell cell) {
-        return inTurn(cell, result -> {
+        return inTurn(cell::runWithLease, result -> {
             if (cell.cold().passivation == null) {
                 result.complete("it is neither keyed nor spawned with passivateAfter");
                 return;
@@ -169,9 +174,9 @@ public final class CellRepairs {
     }
 
     /** Skips the task if the caller has given up by then. */
-    private static <T> CompletableFuture<T> inTurn(Cell cell, Consumer<CompletableFuture<T>> task) {
+    private static <T> CompletableFuture<T> inTurn(Executor turns, Consumer<CompletableFuture<T>> task) {
         var result = new CompletableFuture<T>();
-        cell.runInTurn(() -> {
+        turns.execute(() -> {
             try {
                 if (!result.isDone()) {
                     task.accept(result);

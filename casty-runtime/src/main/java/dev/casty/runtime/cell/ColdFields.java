@@ -41,8 +41,9 @@ final class ColdFields {
     @Nullable
     Turn turn;
 
-    /** The callbacks whose messages to their own actor may be unhandled. Tracked only if processes take turns at the journal. */
-    int finishingContinuations;
+    /** Set together with {@link #persistence}, if instances may take turns at the journal. */
+    @Nullable
+    LeaseGate gate;
 
     /** How often this activation has restarted because another process had changed its state. */
     int outdatedInstances;

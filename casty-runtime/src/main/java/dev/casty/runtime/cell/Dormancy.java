@@ -42,6 +42,16 @@ final class Dormancy {
         checkLater(cell, LINGER_NANOS);
     }
 
+    /** Lets the stored state decide whether the next start creates an instance, unless the application has spawned the actor. */
+    static void decideAgain(Cell cell) {
+        var cold = cell.cold();
+        if (cell.isKeyed()) {
+            cold.reactivation = Reactivation.placeholder(cell.type()).orKeyed(cell.name());
+        } else if (cold.reactivation != null) {
+            cold.reactivation.reconsider();
+        }
+    }
+
     /** Whether the cell has no instance, and only processes the effects of an actor that has stopped. */
     static boolean isDormant(Cell cell) {
         return cell.cold().reactivation != null
@@ -123,6 +133,7 @@ final class Dormancy {
         if (UnfinishedWork.delays(cell, Departure.IDLE)) {
             return false;
         }
+        LeaseGate.beforeStop(cell);
         var persistence = cell.persistence();
         var parts = cell.partsIfAny();
         CellEffects.ifPresent(cell, ActorEffects::beforePassivation);

@@ -120,9 +120,6 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     StateAudits stateAudits();
 
-    /** Needed only if processes take turns at the journal. */
-    Revalidation revalidation();
-
     /** Runs a task once these actors and their descendants have handled the messages that they have now. */
     void drain(Collection<Cell> actors, Runnable done);
 }

@@ -344,16 +344,17 @@ final class HandlerInvoker {
             reject(cell, continuation); // it belongs to an earlier incarnation
             return;
         }
-        if (cell.isReplaceable()) {
-            cell.cold().continuations--;
-        }
         if (continuation.activation instanceof ColdFields own
                 && own.outdatedInstances != continuation.outdatedInstances) {
             // The other process may have resumed the work, as it would after a crash.
             cell.deadLetter(
                     continuation.message(), "another instance has changed the actor since it called pipeToSelf");
             return;
-        } else if (continuation.isCanceled()) {
+        }
+        if (cell.isReplaceable()) {
+            cell.cold().continuations--;
+        }
+        if (continuation.isCanceled()) {
             cell.deadLetter(continuation.message(), "the handler that called pipeToSelf was rolled back");
             return;
         }
@@ -372,7 +373,10 @@ final class HandlerInvoker {
                 observed.ended(running, failure);
             }
         }
-        Revalidation.afterContinuation(cell);
+        var gate = cell.gate();
+        if (gate != null) {
+            gate.afterCallback();
+        }
     }
 
     /** If the actor has restarted, the callback still refers to the previous instance's fields. */

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Turn;
+import dev.casty.spi.OutdatedInstanceException;
 import dev.casty.spi.StateType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ final class Lifecycle {
             var persistence = new Persistence(cell, journal, state, environment.dispatcher(), requests);
             cell.cold().turn = new Turn(cell, persistence);
             cell.cold().persistence = persistence;
+            var guard = persistence.recovery().guard();
+            cell.cold().gate = guard == null ? null : new LeaseGate(cell, persistence, guard);
         }
     }
 
@@ -61,8 +64,9 @@ final class Lifecycle {
         cell.enter(CellState.STARTING);
         try {
             var persistence = cell.persistence();
-            if (persistence != null && !persistence.recovery().revalidate()) {
-                CellEffects.close(cell, true);
+            var gate = cell.gate();
+            if (gate != null && gate.beforeStart() && restart != null) {
+                Dormancy.decideAgain(cell);
             }
             var reactivation = cell.hasCold() ? cell.cold().reactivation : null;
             if (reactivation != null && reactivation.staysDormant(persistence)) {
@@ -275,14 +279,28 @@ final class Lifecycle {
     /** Runs {@code OnStop} for a stop or a passivation. The actor has no children at this point. */
     static void stopInstance(Cell cell) {
         try {
-            var instance = Revalidation.mayRunStopHook(cell) ? cell.instanceIfAny() : null;
+            var gate = cell.gate();
+            boolean isCurrent = LeaseGate.beforeStop(cell);
+            var instance = cell.instanceIfAny();
             boolean hadEffects = cell.hasCold() && cell.cold().effects != null;
             if (hadEffects) {
                 var cold = cell.cold();
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }
-            if (instance != null) {
+            if (gate != null) {
+                gate.close();
+            }
+            if (instance != null && isCurrent) {
                 runStopHook(cell, instance, hadEffects);
+            } else if (instance != null && cell.type().hasStopHook()) {
+                // The stop hook is left to the process that has changed the fields, but this object has resources to
+                // release.
+                runLastHook(
+                        cell,
+                        "@PreRestart",
+                        () -> cell.type().preRestart(instance, new OutdatedInstanceException(), null, cell.context()));
+            } else {
+                UnfinishedWork.guardReplies(cell);
             }
             if (hadEffects) {
                 cell.turn().commit(null, List.of()); // the last delivery confirmations

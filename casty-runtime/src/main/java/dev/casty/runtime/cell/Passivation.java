@@ -4,7 +4,6 @@ import dev.casty.ActorSpec;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
-import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import java.util.Objects;
@@ -104,6 +103,7 @@ final class Passivation {
         var cold = cell.cold();
         var passivation = cold.passivation;
         if (passivation != null && cell.is(CellState.RUNNING) && !UnfinishedWork.delays(cell, Departure.IDLE)) {
+            boolean isCurrent = LeaseGate.beforeStop(cell);
             if (cold.effects != null && cold.effects.closesChannelsFirst()) {
                 return;
             }
@@ -112,7 +112,7 @@ final class Passivation {
             // The timer would reactivate the actor if the last write takes longer than the idle time.
             passivation.cancelTimer();
             cold.forwarding = passivation.forwarding;
-            if (passivation.isLocal() && cold.persistence != null) {
+            if (isCurrent && passivation.isLocal() && cold.persistence != null) {
                 passivation.storeSpec(cold.persistence);
             }
             Lifecycle.stopInstance(cell);
@@ -141,8 +141,11 @@ final class Passivation {
             Lifecycle.terminate(cell);
             return;
         }
-        if (cell.isKeyed() && cold.persistence != null && cold.persistence.isTombstone()) {
-            stayDormant(cell);
+        // Bookkeeping also wakes the cell, but only a message may start the next incarnation.
+        if (cell.isKeyed()
+                && cold.persistence != null
+                && (cold.persistence.isTombstone() || cold.gate != null && cold.persistence.isStored())) {
+            Dormancy.decideAgain(cell);
         }
         Lifecycle.reset(cell);
         cell.enter(CellState.PASSIVATED);
@@ -202,13 +205,8 @@ final class Passivation {
         }
         DeathWatch.terminate(cell);
         if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
-            stayDormant(cell);
+            Dormancy.decideAgain(cell);
         }
-    }
-
-    /** Bookkeeping also wakes the cell, but only a message may start the next incarnation. */
-    private static void stayDormant(Cell cell) {
-        cell.cold().reactivation = Reactivation.placeholder(cell.type()).orKeyed(cell.name());
     }
 
     private static void rejectStash(Cell cell) {

@@ -107,9 +107,6 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     abstract void beforeSuspension();
 
-    /** Called after each turn if processes take turns at the journal. */
-    abstract void afterSharedTurn();
-
     abstract void completePassivation();
 
     /** Relaunches a passivated cell that the caller has woken. Returns false if the system's shutdown stopped it. */
@@ -301,7 +298,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         // Read once, because the plan is next to the tail, which senders write constantly.
         var type = counters == null ? null : plan().type();
         MessageCounterTable.Counter counter = null;
-        boolean awaitsLookup = false;
+        boolean isHeldUp = false;
         try {
             beginTurn();
             handleSystemMail();
@@ -311,8 +308,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 var element = external ? pollExternal() : peek();
                 if (element == null) {
                     break;
-                } else if (element instanceof RequestAttempt attempt && putBackUntilLookedUp(attempt, external)) {
-                    awaitsLookup = true;
+                } else if (hasCold() && putBackUntilReady(element, external)) {
+                    isHeldUp = true;
                     break;
                 }
                 remaining--;
@@ -335,7 +332,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
             }
             afterMessages(remaining == 0);
         } finally {
-            endTurn(awaitsLookup);
+            endTurn(isHeldUp);
         }
     }
 
@@ -372,13 +369,12 @@ abstract class ScheduledCell extends NamedCell implements Task {
         }
     }
 
-    private void endTurn(boolean awaitsLookup) {
-        var persistence = persistence();
-        if (persistence != null && persistence.recovery().takesTurns()) {
-
-            afterSharedTurn();
+    private void endTurn(boolean isHeldUp) {
+        var gate = gate();
+        if (gate != null) {
+            gate.afterTurn();
         }
-        if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {
+        if (state == CellState.RUNNING && !isHeldUp || isStopped()) {
             if (needsAnotherTurn()) {
                 environment().dispatcher().executeLater(this);
             }
@@ -480,18 +476,30 @@ abstract class ScheduledCell extends NamedCell implements Task {
         return element;
     }
 
-    /** A request whose id is still being looked up stays first in line, and a system message resumes the cell. */
-    private boolean putBackUntilLookedUp(RequestAttempt attempt, boolean external) {
-        var lookups = lookups();
-        if (lookups == null || !lookups.mustWait(attempt, () -> tellSystem(SystemMessage.Settled.INSTANCE))) {
+    /** Returns null unless instances may take turns at the actor's journal. */
+    final @Nullable LeaseGate gate() {
+        return hasCold() ? cold().gate : null;
+    }
+
+    private boolean mustWait(Object element) {
+        var gate = cold().gate;
+        var lookups = element instanceof RequestAttempt ? lookups() : null;
+        return gate != null && !gate.admits(element)
+                || lookups != null
+                        && lookups.mustWait((RequestAttempt) element, () -> tellSystem(SystemMessage.Settled.INSTANCE));
+    }
+
+    /** An element that waits for the lease or for the lookup of its id stays first in line, and a system message resumes the cell. */
+    private boolean putBackUntilReady(Object element, boolean external) {
+        if (!mustWait(element)) {
             return false;
         }
         if (external) {
             var cold = cold();
             if (cold.wasStashed) {
-                ensureStash().putBack(attempt);
+                ensureStash().putBack(element);
             } else {
-                boundedQueue().putBack(attempt);
+                boundedQueue().putBack(element);
             }
             clearElement(cold, true);
         }

@@ -16,6 +16,7 @@ import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.storage.tenure.SequenceConflictException;
+import dev.casty.saga.GetResult;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -155,23 +156,11 @@ final class Supervisor {
      */
     static void writeFailed(Cell cell, JournalException cause) {
         var reported = lastFailure(cell);
-        if (isHarmlessConflict(cell, cause)) {
-            if (cell.isRunning()) {
-                Revalidation.replaceInstance(cell);
-            }
-        } else if (cell.isRunning()) {
+        if (cell.isRunning()) {
             fail(cell, cause);
         } else if (!(cause instanceof StateLostException) && (reported == null || reported.cause() != cause)) {
             of(cell).report(new ActorFailure(cause, null), false);
         }
-    }
-
-    /** Whether only bookkeeping was refused, because another process has changed the actor. That process repeats it. */
-    private static boolean isHarmlessConflict(Cell cell, JournalException cause) {
-        var persistence = cell.persistence();
-        return cause instanceof SequenceConflictException
-                && persistence != null
-                && persistence.recovery().hasLostOnlyBookkeeping();
     }
 
     // ---- the actor's own decision
@@ -184,7 +173,7 @@ final class Supervisor {
                 && !cell.isPlaceholder()
                 && (decidesForChildren(parent) || own instanceof SupervisionDecision.Escalate)) {
             var ifRestarted = stopIfUnreadable(history.restart(policy(failure), now(), environment.random()));
-            parent.runInTurn(() -> childFailed(parent, cell, failure, own, ifRestarted));
+            parent.runWithLease(() -> childFailed(parent, cell, failure, own, ifRestarted));
         } else {
             apply(failure, own);
         }
@@ -367,6 +356,19 @@ final class Supervisor {
      * children first handle the messages that they have.
      */
     void replaceOutdatedInstance() {
+        var cold = cell.cold();
+        cold.outdatedInstances++;
+        cold.continuations = 0;
+        var owed = cold.owedReplies;
+        if (owed != null) {
+            // The other process can't answer these, and they are known to change nothing.
+            owed.take(each -> each.message() instanceof GetResult).forEach(cell::enqueue);
+        }
+        if (cell.instanceIfAny() == null) {
+            Lifecycle.reset(cell);
+            Lifecycle.activate(cell);
+            return;
+        }
         UnfinishedWork.guardReplies(cell);
         var cause = new OutdatedInstanceException();
         var next = new Restart(new ActorFailure(cause, null), 0, 0, false);

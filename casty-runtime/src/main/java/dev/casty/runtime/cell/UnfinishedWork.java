@@ -49,7 +49,7 @@ final class UnfinishedWork {
             case OWED_REPLY -> cold.owedReplies != null && !cold.owedReplies.isEmpty();
             case UNSTORED_REPLY_TO -> effects != null && effects.owesReplyFromMemory();
             case REPLY_TO -> effects != null && effects.mayOweReplyFromMemory();
-            case EFFECT -> effects != null && effects.needsActor();
+            case EFFECT -> effects != null && effects.needsActor() && (cold.gate == null || !cold.gate.hasHandedOver());
             case TIMER -> cold.receiveTimeout != null || cold.timers != null && !cold.timers.isEmpty();
             // For the watchers of a dormant cell, its stop is the actor's, unless a key can activate that again.
             case WATCH ->

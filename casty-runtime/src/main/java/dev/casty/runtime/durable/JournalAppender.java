@@ -15,6 +15,7 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.tenure.TenureGuard;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
+import dev.casty.runtime.storage.tenure.TenureGuard;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Persistence {
         this.actor = actor;
         var key = actor.path();
         var turns = ReadModels.tenureOf(journal);
-        var tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
+        var tenure = turns == null ? null : new TenureGuard(turns, key);
         appender = new JournalAppender(actor, key, journal, dispatcher, tenure);
         snapshots = new SnapshotWriter(appender);
         state = new LoadedState(actor, type);
@@ -258,7 +259,7 @@ public final class Persistence {
     void compact(Object instance, boolean isPassivating) {
         var current = state.tracker();
         if (current != null && state.hasDurableState()) {
-            if (isPassivating && !recovery.isInDoubt()) {
+            if (isPassivating) {
                 writer.compact(current, instance);
             }
             writer.dropUnneededMarker(current, instance);

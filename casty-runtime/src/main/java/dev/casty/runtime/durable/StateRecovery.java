@@ -4,10 +4,10 @@ import dev.casty.StateException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
-import dev.casty.runtime.storage.readmodel.ReadModels;
-import dev.casty.runtime.storage.tenure.Tenure;
+import dev.casty.runtime.storage.tenure.TenureGuard;
 import dev.casty.spi.Restored;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,16 +58,21 @@ public final class StateRecovery {
         if (lookups != null) {
             lookups.reset();
         }
-        locks.whenUnlocked(appender.key, () -> {
+        Runnable read = () -> locks.whenUnlocked(appender.key, () -> {
             var started = startRead();
             pendingRead = started;
             started.whenDone(whenRead);
         });
+        if (tenure == null) {
+            read.run();
+        } else {
+            tenure.request(read);
+        }
     }
 
     private StateRead startRead() {
         if (tenure != null) {
-            tenure.beforeRead();
+            tenure.validated(tenure.tenure.current());
         }
         return new StateRead(appender);
     }
@@ -137,7 +142,9 @@ public final class StateRecovery {
     JournalException settle() {
         var cause = effects.settle();
         if (cause == null) {
-            snapshots.writeIfEncoded();
+            if (tenure == null || tenure.mayAct()) {
+                snapshots.writeIfEncoded();
+            }
             return null;
         }
         hasFailedWrite = true;
@@ -151,18 +158,20 @@ public final class StateRecovery {
 
     // ---- taking turns with another process
 
+    /** Returns null unless processes take turns at the journal. */
+    public @Nullable TenureGuard guard() {
+        return tenure;
+    }
+
     /**
-     * Blocks until this process may use the journal, which then waits for {@link #endTurn} before it yields. Unloads the
-     * state if another process has changed it.
+     * Compares the state with the journal, and unloads it if another process has changed it. Blocks.
      *
-     * @return false if the state was unloaded, so that the instance must be replaced
-     * @throws JournalException if that can't be found out
+     * @return false if it has unloaded the state
+     * @throws JournalException if the journal can't be read, or has rejected an entry
      */
     public boolean revalidate() {
-        if (tenure == null || tenure.enter()) {
-            return true;
-        } else if (state.tracker() == null) {
-            pendingRead = null;
+        pendingRead = null;
+        if (state.tracker() == null) {
             return true;
         }
         appender.await();
@@ -171,12 +180,19 @@ public final class StateRecovery {
         if (failure != null) {
             throw failure;
         }
-        if (isAsStored()) {
-            tenure.validated();
-            return true;
-        }
-        state.unload();
-        return false;
+        return isAsStored() || !unload();
+    }
+
+    /** Drops the state, so that nothing more is written from it. Returns false if it wasn't loaded. */
+    public boolean unload() {
+        snapshots.reset();
+        return state.unload();
+    }
+
+    /** Like {@link #isAsStored}, without blocking. */
+    public CompletableFuture<Boolean> checkAsStored() {
+        long last = appender.lastAppended();
+        return appender.journal.readAsync(appender.key).thenApply(stored -> stored.sequence() == last);
     }
 
     /** Whether the journal has no entry that another process has written. Blocks, and requires that no entry is in flight. */
@@ -184,34 +200,14 @@ public final class StateRecovery {
         return new StateRead(appender).await().sequence() == appender.lastAppended();
     }
 
-    /** Whether processes take turns at the journal. */
-    public boolean takesTurns() {
-        return tenure != null;
-    }
-
     /** Whether another process is running on the same journal, as during a deployment. */
     public boolean hasOtherProcesses() {
-        var turns = ReadModels.tenureOf(appender.journal);
-        return turns != null && turns.hasOthers();
-    }
-
-    /** Called at the end of each turn. */
-    public void endTurn(Tenure.Pin pin) {
-        if (tenure != null) {
-            tenure.endTurn(appender.lastChange(), pin);
-        }
+        return tenure != null && tenure.tenure.others() != null;
     }
 
     /** Whether another process may have changed the state since it was last compared with the journal. */
     public boolean isInDoubt() {
         return tenure != null && tenure.isInDoubt();
-    }
-
-    /** Whether a refused write has lost only what this actor did outside of its handlers. */
-    public boolean hasLostOnlyBookkeeping() {
-        return tenure != null
-                && (tenure.isInDoubt() || !tenure.isInTurn())
-                && tenure.areUnguardedAfter(appender.lastDurable());
     }
 
     /** Returns the tenure in which the state was last current, or {@code otherwise} if the journal has none. */

@@ -19,7 +19,6 @@ import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.cell.Revalidation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.cell.budget.HeapShare;
 import dev.casty.runtime.cell.budget.MemoryBudget;
@@ -45,6 +44,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
+import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -53,8 +53,10 @@ import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -65,6 +67,9 @@ import org.jspecify.annotations.Nullable;
  * top-level registry. It delegates to the cluster node if there is one. Thread-safe.
  */
 final class CellEnvironment implements Environment {
+    /** Leaves another instance time to emit the events that readers in this one wait for. */
+    private static final long EVENT_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     /** A simulation must not depend on the heap, or on other systems. */
     private static final long SIMULATED_BUDGET_BYTES = 256 << 20;
 
@@ -94,7 +99,6 @@ final class CellEnvironment implements Environment {
     private final MemoryBudget memoryBudget;
     private final Transactions transactions;
     private final @Nullable WakeUpPoller wakeUpPoller;
-    private final Revalidation revalidation = new Revalidation(this);
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
@@ -174,11 +178,6 @@ final class CellEnvironment implements Environment {
     @Override
     public MemoryBudget memoryBudget() {
         return memoryBudget;
-    }
-
-    @Override
-    public Revalidation revalidation() {
-        return revalidation;
     }
 
     Transactions transactions() {
@@ -300,6 +299,18 @@ final class CellEnvironment implements Environment {
     void startBackgroundWork() {
         if (effects.wakeControl().open()) {
             withAllEffects(ActorEffects::wake);
+        }
+    }
+
+    /** Catches up with the work and the events that another instance has stored, or has been in charge of. */
+    void tenureChanged(Tenure.Change change) {
+        if (change == Tenure.Change.ENDED) {
+            scheduler().schedule(EVENT_CHECK_NANOS, effects.eventWatches()::endAll);
+        } else {
+            Objects.requireNonNull(wakeUpPoller, "wakeUpPoller").expect(Long.MIN_VALUE);
+        }
+        if (change == Tenure.Change.OTHER_INSTANCES) {
+            callbacks().execute(() -> withAllEffects(ActorEffects::wake));
         }
     }
 

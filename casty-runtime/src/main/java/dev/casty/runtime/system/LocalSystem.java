@@ -138,12 +138,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private LocalSystem startWakeUps() {
         var poller = ownWakeUpPoller();
         if (poller != null) {
-            poller.start();
             var tenure = ReadModels.tenureOf(journal);
             if (tenure != null) {
-                // The other process may have left work that is due.
-                tenure.listen(() -> poller.expect(Long.MIN_VALUE), environment.revalidation()::sweepSoon);
+                tenure.listen(environment::tenureChanged);
             }
+            poller.start();
         }
         environment.startReadModels();
         return this;

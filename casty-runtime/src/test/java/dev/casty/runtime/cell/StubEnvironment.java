@@ -123,11 +123,6 @@ abstract class StubEnvironment implements Environment {
     }
 
     @Override
-    public Revalidation revalidation() {
-        throw new IllegalStateException("this system has its journal to itself");
-    }
-
-    @Override
     public void drain(Collection<Cell> actors, Runnable done) {
         done.run();
     }

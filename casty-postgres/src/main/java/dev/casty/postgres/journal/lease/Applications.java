@@ -2,6 +2,7 @@ package dev.casty.postgres.journal.lease;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.runtime.durable.spec.Release;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -52,6 +53,11 @@ public final class Applications {
     static void record(DatabaseConnection connection, long id, List<String> classes) throws SQLException {
         connection.update(REMOVE_ORPHANS, 1 - Instances.MAX_ID, -WriterLease.MIN_NODE_ID);
         connection.update("INSERT INTO {writer} (id, name) VALUES (?, ?) ON CONFLICT DO NOTHING", -id, encode(classes));
+    }
+
+    static Release releaseOf(DatabaseConnection connection, long id) throws SQLException {
+        var names = connection.query("SELECT name FROM {writer} WHERE id = ?", row -> row.getString(1), -id);
+        return Release.parse(names.stream().flatMap(String::lines).toList());
     }
 
     static void remove(DatabaseConnection connection, long id) throws SQLException {

@@ -18,7 +18,7 @@ final class CompetingWriters {
     private static final long POLL_MILLIS = 50;
 
     /** How long a process whose connection is gone has to reconnect. */
-    private static final Duration RECONNECT_GRACE = Duration.ofSeconds(1);
+    static final Duration RECONNECT_GRACE = Duration.ofSeconds(1);
 
     /** How many seconds an eviction waits for a transaction that has locked the row. */
     private static final int MAX_LOCK_WAITS = 30;
@@ -183,7 +183,7 @@ final class CompetingWriters {
                 changedNanos = now;
                 connectedNanos = now;
                 return false;
-            } else if (seen.mayBeConnected()) {
+            } else if (seen.mayBeConnected() || before.mayBeConnected()) {
                 connectedNanos = now;
             }
             return (now - changedNanos > lease.toNanos() || now - connectedNanos > RECONNECT_GRACE.toNanos())

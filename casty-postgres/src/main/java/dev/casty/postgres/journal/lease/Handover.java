@@ -8,8 +8,6 @@ import dev.casty.postgres.journal.lease.Instances.Instance;
 import dev.casty.runtime.storage.tenure.Tenure;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,14 +15,13 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the exclusive {@link WriterLease} between the instances of an application while they overlap.
  *
  * <p>A platform sends requests to both instances for a while, and neither knows when that ends. A single handover would
- * therefore strand the requests of one side. Instead, the lease goes to whichever process has work: that process asks in
+ * therefore strand the requests of one side. Instead, the lease goes to whichever process has a request, or background
+ * work that its {@link Duties} include: that process asks in
  * its row of {@link Instances}, and the holder lets its running turns end and writes the asker into the lease. If the
  * holder exits or dies, any instance takes over without being asked. The batch counter continues across holders, so
  * it shows both lost commits and whether another process has written.
@@ -32,8 +29,16 @@ import org.slf4j.LoggerFactory;
  * <p>Used by the writer thread and, while that has no connection, by the thread that reconnects.
  */
 public final class Handover {
-    private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
-    private static final long POLL_MILLIS = 20;
+    /** The time between two ticks while the lease is moving, after it has stayed for {@link #QUIET_NANOS}, and without other instances. */
+    private static final long POLL_MILLIS = 10;
+
+    private static final long QUIET_POLL_MILLIS = 100;
+    private static final long LONE_POLL_MILLIS = 250;
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The holder's lease ends this fraction early, because another host's clock may run faster. */
+    private static final int DRIFT = 50;
+
     private static final long DRAIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** Gives the actors that have asked for the lease time to use it. */
@@ -42,10 +47,9 @@ public final class Handover {
     /** A turn that takes longer is announced to the next holder, which then leaves that actor alone. */
     private static final long MAX_TURN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final Duration MAX_QUIET_OVERLAP = Duration.ofMinutes(10);
-
     private final WriterLease lease;
     private final Instances instances;
+    private final Roster roster;
     private final Tenure tenure = new Tenure();
     private final CompetingWriters.Watch holderWatch = new CompetingWriters.Watch();
     private final long heartbeatNanos;
@@ -54,6 +58,10 @@ public final class Handover {
     private Phase phase = Phase.WAITING;
     private long phaseSince = System.nanoTime();
     private long lastHeartbeat = System.nanoTime();
+
+    /** When this process last began to change the row of the lease. */
+    private long renewedAt;
+
     private boolean isAsking;
 
     /** Whether another process has written since the last tenure. */
@@ -69,7 +77,6 @@ public final class Handover {
     private @Nullable Drain drain;
     private long heir;
     private long batchesAtEviction;
-    private volatile @Nullable Instant overlapSince;
 
     /** The state when a yielding process stopped waiting for turns. Only its busy actors can append changes later. */
     private record Drain(Set<Integer> turns, Set<Integer> busy, long entries) {}
@@ -83,6 +90,7 @@ public final class Handover {
     public Handover(UUID holder, Duration duration, Duration heartbeat) {
         lease = WriterLease.exclusive(holder, duration);
         instances = new Instances(lease);
+        roster = new Roster(instances, tenure);
         heartbeatNanos = heartbeat.toNanos();
     }
 
@@ -132,6 +140,7 @@ public final class Handover {
         if (phase == Phase.WAITING) {
             return lease.sessionOn(connection, batchesAtEviction);
         }
+        renewedAt = System.nanoTime();
         var session = lease.renew(connection);
         enter(Phase.HOLDING);
         observeOthers(connection);
@@ -139,21 +148,33 @@ public final class Handover {
         return session;
     }
 
-    /** Keeps actors from answering from memory, because another instance may evict this one before it has reconnected. */
-    public void connectionLost() {
-        if (overlapSince != null) {
-            tenure.end();
-        }
-    }
-
     /** Returns the time until {@link #tick} is due. */
     public long pauseNanos() {
         if (phase == Phase.YIELDING) {
             return DRAIN_POLL_NANOS;
         }
-        return phase == Phase.WAITING || overlapSince != null
-                ? TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS)
-                : heartbeatNanos;
+        boolean isAlone = phase == Phase.HOLDING && roster.duties() == null;
+        boolean isMoving = isAsking || System.nanoTime() - phaseSince < QUIET_NANOS;
+        long millis = isAlone ? LONE_POLL_MILLIS : isMoving ? POLL_MILLIS : QUIET_POLL_MILLIS;
+        return Math.min(heartbeatNanos, TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /**
+     * Returns whether this process should poll for due work now. Only the newest instance asks for the lease to do that, and any holder passes
+     * the lease on if it finds the work of another. A system's first poll shows that it has started background work.
+     */
+    public boolean polls(DatabaseConnection connection) throws SQLException {
+        if (instances.rank() == 0) {
+            instances.announceBackgroundWork(connection);
+            roster.refresh(connection);
+        }
+        var duties = duties();
+        return phase != Phase.WAITING || duties == null || duties.isNewest();
+    }
+
+    /** Returns null if this is the only instance. */
+    public @Nullable Duties duties() {
+        return roster.duties();
     }
 
     /**
@@ -201,18 +222,22 @@ public final class Handover {
     }
 
     private boolean heartbeatIfDue(DatabaseConnection connection, boolean asks) throws SQLException {
-        long interval = asks ? Math.min(heartbeatNanos, Instances.REQUEST_VALIDITY.toNanos() / 4) : heartbeatNanos;
-        if (asks == isAsking
-                && System.nanoTime() - lastHeartbeat < interval
-                && (phase != Phase.HOLDING || overlapSince != null)) {
+        long now = System.nanoTime();
+        boolean isObserved = phase == Phase.WAITING || duties() != null;
+        long interval =
+                isObserved ? Math.min(heartbeatNanos, Instances.REQUEST_VALIDITY.toNanos() / 4) : heartbeatNanos;
+        if (asks == isAsking && now - lastHeartbeat < interval) {
             return true;
-        }
-        if (phase != Phase.WAITING && !lease.heartbeat(connection)) {
+        } else if (phase == Phase.WAITING) {
+            roster.refresh(connection);
+        } else if (lease.heartbeat(connection)) {
+            renewedAt = now;
+        } else {
             return false;
         }
         instances.heartbeat(connection, asks, busy);
         isAsking = asks;
-        lastHeartbeat = System.nanoTime();
+        lastHeartbeat = now;
         return true;
     }
 
@@ -223,6 +248,7 @@ public final class Handover {
             return;
         }
         long before = lease.confirmedBatches();
+        renewedAt = System.nanoTime();
         if (lease.takeIfOffered(connection, instances)) {
             isAsking = false;
             resting = overrunning.stream().filter(busy::contains).collect(Collectors.toSet());
@@ -245,9 +271,7 @@ public final class Handover {
     }
 
     private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
-        var asker = observeOthers(connection).stream()
-                .filter(each -> each.isAsking() && each.mayBeConnected())
-                .min(Comparator.comparingLong(instances::distanceTo));
+        var asker = roster.heirAmong(observeOthers(connection));
         if (asker.isPresent() && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
             heir = asker.get().id();
             tenure.beginYield();
@@ -255,30 +279,18 @@ public final class Handover {
         }
     }
 
+    /** The query also shows that the connection is alive, without which another process would evict this one before a whole lease has passed. */
     private List<Instance> observeOthers(DatabaseConnection connection) throws SQLException {
-        var others = instances.others(connection);
-        tenure.setHasOthers(!others.isEmpty());
-        if (others.stream().noneMatch(Instance::isAsking) && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
+        long now = System.nanoTime();
+        var others = roster.refresh(connection);
+        if (others.stream().noneMatch(Instance::isAsking) && now - phaseSince >= MIN_TENURE_NANOS) {
             resting = Set.of();
         }
-        tenure.exclude(
-                others.stream()
-                        .filter(Instance::mayBeConnected)
-                        .flatMap(each -> each.busy().stream())
-                        .collect(Collectors.toSet()),
-                resting);
-        if (others.isEmpty() && overlapSince != null) {
-            LOG.info(
-                    "This process is the only instance on the journal {} again",
-                    connection.tables().describe());
-            overlapSince = null;
-        } else if (!others.isEmpty() && overlapSince == null) {
-            LOG.info(
-                    "This process takes turns at the journal {} with {}",
-                    connection.tables().describe(),
-                    others.stream().map(Instance::name).toList());
-            overlapSince = Instant.now();
-        }
+        tenure.exclude(others.stream().flatMap(each -> each.busy().stream()).collect(Collectors.toSet()), resting);
+        long left = Math.min(
+                CompetingWriters.RECONNECT_GRACE.toNanos(),
+                renewedAt + lease.duration().toNanos() - now);
+        tenure.extendUntil(now + left - left / DRIFT);
         return others;
     }
 
@@ -300,6 +312,7 @@ public final class Handover {
             }
             tenure.end();
             enter(Phase.WAITING);
+            roster.yieldsTo(heir);
             lease.offerTo(connection, heir);
         }
     }
@@ -310,14 +323,9 @@ public final class Handover {
         phaseSince = System.nanoTime();
     }
 
-    /** Returns a warning if the instances have overlapped for longer than a deployment takes. Any thread. */
+    /** See {@link Roster#warning}. */
     public Optional<Health.Reason> warning() {
-        return Optional.ofNullable(overlapSince)
-                .filter(since -> since.plus(MAX_QUIET_OVERLAP).isBefore(Instant.now()))
-                .map(since -> Health.Reason.warning(
-                        "several instances take turns at the journal, which slows them down; the log names them. Stop"
-                                + " all but one, or run them as a cluster",
-                        since));
+        return roster.warning();
     }
 
     /** Leaves the instances, and frees the lease if this process has it or is being offered it. */

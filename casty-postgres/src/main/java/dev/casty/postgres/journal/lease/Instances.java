@@ -40,16 +40,24 @@ final class Instances {
         """;
 
     private static final String OTHERS = """
-        SELECT w.id, w.name, w.session = 1 AND w.seen_at > now() - ? * interval '1 ms', %s
-        FROM {writer} w
-        WHERE w.id >= ? AND w.holder <> ? AND w.seen_at > now() - ? * interval '1 ms' ORDER BY w.id
+        SELECT w.id, w.name, w.seen_at > now() - ? * interval '1 ms', w.session = 1, coalesce(c.session, 0)
+            FROM {writer} w LEFT JOIN {writer} c ON c.id = -w.id
+            WHERE w.id >= ? AND w.holder <> ? AND w.seen_at > now() - ? * interval '1 ms' AND (%s) ORDER BY w.id
         """.formatted(CompetingWriters.MAY_BE_CONNECTED);
 
     private final long id = ThreadLocalRandom.current().nextLong(MIN_ID, MAX_ID);
     private final WriterLease lease;
 
-    /** A process that has sent a heartbeat within the last lease. */
-    record Instance(long id, String name, boolean isAsking, boolean mayBeConnected, Set<Integer> busy) {}
+    private long joinedMicros;
+    private long rank;
+
+    /**
+     * A connected process that has sent a heartbeat within the last lease.
+     *
+     * @param isResponsive whether it has sent one within the {@link #REQUEST_VALIDITY}
+     * @param rank see {@link Duties.Member}
+     */
+    record Instance(long id, String name, boolean isResponsive, boolean isAsking, long rank, Set<Integer> busy) {}
 
     Instances(WriterLease lease) {
         this.lease = lease;
@@ -59,6 +67,21 @@ final class Instances {
         connection.update(ADD, id, lease.holder(), lease.name());
         Applications.record(connection, id, classes);
         heartbeat(connection, false, Set.of());
+        joinedMicros = connection.queryLong("SELECT (extract(epoch FROM now()) * 1000000)::bigint");
+    }
+
+    long id() {
+        return id;
+    }
+
+    long rank() {
+        return rank;
+    }
+
+    /** Stores the time at which this process joined as its rank, in its row of {@link Applications}. */
+    void announceBackgroundWork(DatabaseConnection connection) throws SQLException {
+        connection.update("UPDATE {writer} SET session = ? WHERE id = ?", joinedMicros, -id);
+        rank = joinedMicros;
     }
 
     /**
@@ -88,7 +111,8 @@ final class Instances {
                         row.getLong(1),
                         row.getString(2).lines().findFirst().orElse(""),
                         row.getBoolean(3),
-                        row.getBoolean(4),
+                        row.getBoolean(3) && row.getBoolean(4),
+                        row.getLong(5),
                         row.getString(2).lines().skip(1).map(Integer::valueOf).collect(Collectors.toSet())),
                 REQUEST_VALIDITY.toMillis(),
                 MIN_ID,

@@ -4,9 +4,12 @@ import dev.casty.journal.Due;
 import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.runtime.durable.layout.Layout;
+import dev.casty.runtime.storage.tenure.OtherInstances;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the due actors and postpones their wake time. It updates rows, so it runs on the writer's connection.
@@ -46,14 +49,36 @@ public final class DueQuery extends Query<Due> {
 
     @Override
     public Due execute(DatabaseConnection connection) throws SQLException {
+        return execute(connection, null);
+    }
+
+    /** Leaves out the actors that other instances are in charge of, and summons those. */
+    public Due execute(DatabaseConnection connection, @Nullable OtherInstances others) throws SQLException {
         long heldMillis = held.release(connection, ranges, nowMillis);
         var due = find(connection, max + 1L);
+        if (others != null) {
+            due = ownPart(due, connection, others);
+        }
         long nextMillis = Math.min(due.nextMillis(), heldMillis);
         if (due.keys().isEmpty()) {
             return new Due(due.keys(), nextMillis);
         }
         connection.update(POSTPONE, againMillis, due.keys().toArray(String[]::new));
         return new Due(due.keys(), Math.min(nextMillis, againMillis));
+    }
+
+    private Due ownPart(Due all, DatabaseConnection connection, OtherInstances others) throws SQLException {
+        var own = new ArrayList<String>();
+        for (var key : all.keys()) {
+            if (!others.summonFor(
+                    others.areSplit()
+                            ? Layout.classOf(
+                                    key, BatchStateRead.one(connection, key).entries())
+                            : "")) {
+                own.add(key);
+            }
+        }
+        return new Due(own, own.size() == all.keys().size() ? all.nextMillis() : nowMillis + BACKLOG_PAUSE_MILLIS);
     }
 
     private Due find(DatabaseConnection connection, long limit) throws SQLException {

@@ -52,6 +52,7 @@ public final class HeldWakeTimes {
     /** Like {@link #takenOver} for every range, but only for the writer thread. */
     public void allTakenOver() {
         known.clear();
+        holds.clear(); // the other process may have added deliveries to these rows
     }
 
     /** Adds the holds of runs before they are written, because a write may succeed without a response. */

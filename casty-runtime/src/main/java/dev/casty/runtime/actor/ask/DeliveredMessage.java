@@ -44,6 +44,11 @@ public final class DeliveredMessage extends Ask {
     public interface Sender {
         /** Called once, on any thread; must be short. */
         void onOutcome(DeliveredMessage message, AttemptOutcome outcome);
+
+        /** Returns whether another instance of the application sends the message too. Called on any thread. */
+        default boolean leavesToOtherInstance(DeliveredMessage message) {
+            return false;
+        }
     }
 
     public DeliveredMessage(
@@ -181,6 +186,15 @@ public final class DeliveredMessage extends Ask {
 
     public void rejectAsOfOtherGeneration() {
         reject("and its sender have read their states in different generations of the journal");
+    }
+
+    /** Returns whether the attempt has been rejected, because a receiver without deduplication would get the message in two processes. */
+    boolean rejectIfSentElsewhere() {
+        boolean isRejected = sender.leavesToOtherInstance(this);
+        if (isRejected) {
+            reject("gets its deliveries in a newer instance");
+        }
+        return isRejected;
     }
 
     public void rejectAsAbandoned() {

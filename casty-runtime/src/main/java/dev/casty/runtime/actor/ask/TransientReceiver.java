@@ -57,8 +57,8 @@ public final class TransientReceiver {
         if (positions.size() > MAX_SEQUENCES) {
             positions.pollFirstEntry().getValue().latest = null;
         }
-        if (delivered.isDone()) {
-            return false; // withdrawn
+        if (delivered.isDone() || delivered.rejectIfSentElsewhere()) {
+            return false;
         } else if (delivered.isClosing()) {
             position.highest = Long.MAX_VALUE;
             position.latest = null;

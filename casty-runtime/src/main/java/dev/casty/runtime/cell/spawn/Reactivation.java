@@ -87,7 +87,7 @@ public final class Reactivation {
         if (before == Stage.STARTED || before == Stage.ADOPTED) {
             return false;
         }
-        boolean starts = !isPlaceholder && before == Stage.UNDECIDED;
+        boolean starts = !isPlaceholder;
         if (persistence != null && spec.durable()) {
             persistence.recovery().load();
 
@@ -100,6 +100,11 @@ public final class Reactivation {
     private boolean startsWithoutState(Persistence persistence) {
         return withoutState == WithoutState.START
                 || withoutState == WithoutState.START_UNLESS_DELETED && persistence.lastChange() == 0;
+    }
+
+    /** Forgets the decision to start, because another process has changed the state. */
+    public void reconsider() {
+        stage.compareAndSet(Stage.STARTED, Stage.UNDECIDED);
     }
 
     /** Records that a message has started an incarnation in the dormant cell. */

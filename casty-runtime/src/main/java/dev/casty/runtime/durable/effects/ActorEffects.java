@@ -160,6 +160,16 @@ public final class ActorEffects {
         return requests != null && requests.hasRunningStages();
     }
 
+    /** Whether an attempt waits in memory for a deferred reply. */
+    public boolean hasWaitingAttempts() {
+        return requests != null && requests.hasWaitingAttempts();
+    }
+
+    /** Stops reporting the failing effects, because another process continues them. */
+    public void forgetFailures() {
+        activation.failures.clearAll();
+    }
+
     /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
     public boolean owesReplyFromMemory() {
         return requests != null && requests.owesReplyFromMemory();

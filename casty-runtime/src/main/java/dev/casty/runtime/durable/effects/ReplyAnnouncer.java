@@ -54,7 +54,7 @@ final class ReplyAnnouncer {
 
     /** Announces the replies that an earlier activation has left, once background work may start. */
     void resume() {
-        if (!hasResumed && activation.system.wakeControl().isOpen()) {
+        if (!hasResumed && activation.runsBackgroundWork()) {
             hasResumed = true;
             var keys = table.calls().unannounced();
             if (!keys.isEmpty()) {

@@ -82,6 +82,10 @@ final class RequestReceiver {
         return waiting.isEmpty() && runningStages.isEmpty() && !table.calls().hasUnannounced();
     }
 
+    boolean hasWaitingAttempts() {
+        return !waiting.isEmpty();
+    }
+
     boolean hasRunningStages() {
         return !runningStages.isEmpty();
     }
@@ -347,7 +351,7 @@ final class RequestReceiver {
             return;
         }
 
-        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, answer)));
+        var effect = DeferredEffect.of(() -> activation.host.runInTurn(true, () -> answerInTurn(request, answer)));
         if (holder == null) {
             effect.release();
         } else {

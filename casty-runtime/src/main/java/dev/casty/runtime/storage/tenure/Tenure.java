@@ -5,14 +5,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells durable actors whether their process may use a journal that several processes take turns at, as the old and the
  * new instance do during a deployment. Thread-safe.
  *
- * <p>A tenure is a period in which no other process has written. An actor {@linkplain #tryEnter enters} it before it runs
- * any code, and compares its state with the journal if the number has changed. A turn may outlast the tenure, in which
+ * <p>A tenure is a period in which no other process has written. An actor {@linkplain #enter enters} it before it
+ * acts, and compares its state with the journal if the number has changed. A turn may outlast the tenure, in which
  * case the other processes keep their copies of that actor out until it has ended. Safety doesn't depend on that: the
  * journal refuses an entry whose actor another process has changed.
  *
@@ -27,15 +28,26 @@ public final class Tenure {
 
     private final Map<Object, Integer> turns = new ConcurrentHashMap<>();
     private final Map<Object, Pinned> pinned = new ConcurrentHashMap<>();
-    private final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
+    private final Map<Object, Waiter> waiters = new ConcurrentHashMap<>();
+    private final Map<Object, Runnable> endWatchers = new ConcurrentHashMap<>();
     private volatile Set<Integer> excluded = Set.of();
     private volatile Set<Integer> busyElsewhere = Set.of();
     private volatile long current = NONE;
     private volatile boolean isYielding;
-    private volatile boolean hasOthers;
-    private volatile Runnable onChange = () -> {};
-    private volatile Runnable onEnd = () -> {};
+    private volatile long expiryNanos;
+    private volatile boolean isClosed;
+    private volatile @Nullable OtherInstances others;
+    private volatile Consumer<Change> listener = change -> {};
     private long last = NONE;
+
+    /** An event that concerns the whole actor system. */
+    public enum Change {
+        BEGUN,
+        ENDED,
+        OTHER_INSTANCES
+    }
+
+    private record Waiter(String path, Runnable wakeUp) {}
 
     /** Why an actor stays busy between its turns. */
     public enum Pin {
@@ -71,19 +83,32 @@ public final class Tenure {
 
     // ---- for actors
 
-    /** Returns the number of the current tenure, or {@link #NONE}. */
+    /** Returns the number of the current tenure, or {@link #NONE}. A paused process notices by its own clock that the lease has expired. */
     public long current() {
-        return current;
+        return System.nanoTime() - expiryNanos < 0 ? current : NONE;
     }
 
-    /** Whether another process is running on the same journal. */
-    public boolean hasOthers() {
-        return hasOthers;
+    /** Returns null if no other process is running on the journal. */
+    public @Nullable OtherInstances others() {
+        return others;
     }
 
-    /** Whether an actor that has entered this tenure may begin another message. */
-    public boolean isOpen(long number, Object key, String path) {
-        return !isYielding && current == number && !isExcluded(key, path);
+    /** Whether another instance does the background work of the class with this stable name. */
+    public boolean isSuperseded(String actorClass) {
+        var known = others;
+        return known != null && known.areInChargeOf(actorClass);
+    }
+
+    /** Like {@link #isSuperseded}, and has the lease passed to that instance. */
+    public boolean summonIfSuperseded(String actorClass) {
+        var known = others;
+        return known != null && known.summonFor(actorClass);
+    }
+
+    /** Returns the current number if an actor may begin to act, and otherwise {@link #NONE}. */
+    public long admission(Object key, String path) {
+        long number = isYielding ? NONE : current();
+        return isExcluded(key, path) ? NONE : number;
     }
 
     /** A pin that doesn't expire must not wait, because after an eviction two processes may both have one. */
@@ -100,15 +125,9 @@ public final class Tenure {
         return busyElsewhere.contains(path.hashCode()) && isExcluded(key, path);
     }
 
-    /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
-    public long tryEnter(Object key, String path) {
-        turns.put(key, path.hashCode()); // first, so that either the journal sees this turn or the turn sees the flag
-        long number = isYielding ? NONE : current;
-        if (number == NONE || isExcluded(key, path)) {
-            leave(key);
-            return NONE;
-        }
-        return number;
+    /** Begins a turn. Must precede {@link #admission}, so that either a yielding journal sees the turn, or the turn is kept out. */
+    public void enter(Object key, String path) {
+        turns.put(key, path.hashCode());
     }
 
     public void leave(Object key) {
@@ -125,25 +144,55 @@ public final class Tenure {
         }
     }
 
-    /** Asks for the journal until {@link #endWait}. The callback runs whenever another attempt to enter may succeed. */
-    public void beginWait(Runnable wakeUp) {
-        waiters.add(wakeUp);
+    /** Asks for the lease. The task must not block, and runs once when the actor is admitted or the journal has stopped. */
+    public void request(Object key, String path, Runnable wakeUp) {
+        var waiter = new Waiter(path, wakeUp);
+        waiters.put(key, waiter);
+        wakeIfAdmitted(key, waiter);
     }
 
-    public void endWait(Runnable wakeUp) {
-        waiters.remove(wakeUp);
+    private void wakeIfAdmitted(Object key, Waiter waiter) {
+        if ((isClosed || admission(key, waiter.path()) != NONE) && waiters.remove(key, waiter)) {
+            waiter.wakeUp().run();
+        }
     }
 
-    /** Sets the tasks that run when a tenure with a new number begins, and when any ends. They must not block. */
-    public void listen(Runnable whenChanged, Runnable whenEnded) {
-        onChange = whenChanged;
-        onEnd = whenEnded;
+    /** Runs a short task once, when the tenure with this number is over. */
+    public void whenOver(long number, Object key, Runnable task) {
+        endWatchers.put(key, task);
+        if (number != current) {
+            notifyOfEnd(key, task);
+        }
+    }
+
+    private void notifyOfEnd(Object key, Runnable task) {
+        if (endWatchers.remove(key, task)) {
+            task.run();
+        }
+    }
+
+    /** Drops an actor's tasks for {@link #request} and {@link #whenOver}. */
+    public void forget(Object key) {
+        waiters.remove(key);
+        endWatchers.remove(key);
+    }
+
+    /** Sets the listener, which must not block. */
+    public void listen(Consumer<Change> next) {
+        listener = next;
     }
 
     // ---- for the journal, on one thread at a time
 
-    public void setHasOthers(boolean areRunning) {
-        hasOthers = areRunning;
+    public void setOthers(@Nullable OtherInstances running) {
+        others = running;
+        listener.accept(Change.OTHER_INSTANCES);
+    }
+
+    /** Sets the {@link System#nanoTime} before which no other process can take the lease. */
+    public void extendUntil(long nanos) {
+        expiryNanos = nanos;
+        waiters.forEach(this::wakeIfAdmitted);
     }
 
     public boolean isWanted() {
@@ -151,7 +200,7 @@ public final class Tenure {
     }
 
     /**
-     * Sets the actors that must not begin a message.
+     * Sets the actors that must not begin a turn. {@link #extendUntil} wakes the others.
      *
      * @param inOtherProcesses those that are busy in another process
      * @param resting those that only leave time to the other processes
@@ -160,22 +209,16 @@ public final class Tenure {
         busyElsewhere = inOtherProcesses;
         var actors = new HashSet<>(inOtherProcesses);
         actors.addAll(resting);
-        if (!actors.equals(excluded)) {
-            excluded = actors;
-            waiters.forEach(Runnable::run);
-        }
+        excluded = actors;
     }
 
     /** Begins a tenure, or resumes the last one if no other process has written since. */
     public void begin(boolean othersHaveWritten) {
-        boolean isNew = othersHaveWritten || last == NONE;
-        last += isNew ? 1 : 0;
+        last += othersHaveWritten || last == NONE ? 1 : 0;
         current = last;
         isYielding = false;
-        waiters.forEach(Runnable::run);
-        if (isNew) {
-            onChange.run();
-        }
+        waiters.forEach(this::wakeIfAdmitted);
+        listener.accept(Change.BEGUN);
     }
 
     /** Keeps further turns out. */
@@ -207,7 +250,15 @@ public final class Tenure {
     public void end() {
         if (current != NONE) {
             current = NONE;
-            onEnd.run();
+            endWatchers.forEach(this::notifyOfEnd);
+            listener.accept(Change.ENDED);
         }
+    }
+
+    /** Wakes the actors that wait for a journal which has stopped for good. */
+    public void close() {
+        isClosed = true;
+        end();
+        waiters.forEach(this::wakeIfAdmitted);
     }
 }

@@ -142,6 +142,17 @@ public final class Activation {
         return !isClosed && persistence.state().partsIfAny() == parts;
     }
 
+    /** Whether this process resumes the actor's stored work now. */
+    public boolean runsBackgroundWork() {
+        return system.wakeControl().isOpen() && !leavesToOtherInstance();
+    }
+
+    /** Returns whether another instance is in charge of the actor's background work, and if so, has that look for it. Thread-safe. */
+    public boolean leavesToOtherInstance() {
+        var guard = persistence.recovery().guard();
+        return guard != null && guard.tenure.summonIfSuperseded(type().stableName());
+    }
+
     /** Whether the actor has an instance that can handle a message now. */
     public boolean canHandle() {
         var status = host.status();
@@ -199,10 +210,7 @@ public final class Activation {
         if (isClosed) {
             return; // a turn would reactivate a keyed actor that has stopped
         }
-        host.runInTurn(() -> run(() -> {
-            host.revalidateSoon();
-            task.run();
-        }));
+        host.runInTurn(false, () -> run(task));
     }
 
     private void commit() {

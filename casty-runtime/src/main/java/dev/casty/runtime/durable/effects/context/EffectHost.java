@@ -59,8 +59,12 @@ public interface EffectHost {
     /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();
 
-    /** Runs a task between two messages, in any state. Thread-safe. */
-    void runInTurn(Runnable task);
+    /**
+     * Runs a task between two messages, in any state, but not while the activation is suspended. Thread-safe.
+     *
+     * @param isForCaller whether its result exists only in this process, so that the activation has to resume for it
+     */
+    void runInTurn(boolean isForCaller, Runnable task);
 
     /** Enqueues a message ahead of those in the mailbox. A restart discards it. */
     void enqueueFirst(InboxItem message);
@@ -85,7 +89,4 @@ public interface EffectHost {
 
     /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(MessageInfo.Kind kind, Object message);
-
-    /** Has the state compared with the journal before long, if another process may have changed it. */
-    void revalidateSoon();
 }

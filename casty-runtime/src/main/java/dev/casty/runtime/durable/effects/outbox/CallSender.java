@@ -286,7 +286,7 @@ public final class CallSender {
     /** Resumes the stored calls. */
     void resume() {
         var calls = recovered;
-        if (!calls.isEmpty() && activation.system.wakeControl().isOpen()) {
+        if (!calls.isEmpty() && activation.runsBackgroundWork()) {
             recovered = List.of();
             var undelivered = activation.parts.outbox().sequences().stream()
                     .flatMap(each -> each.pending().stream())

@@ -86,6 +86,12 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         return message != null && message.asked() instanceof HostedActor;
     }
 
+    /** An actor without a name exists only in this process. */
+    @Override
+    public boolean leavesToOtherInstance(DeliveredMessage delivered) {
+        return delivered.asked().hasLastingPath() && sender.activation.leavesToOtherInstance();
+    }
+
     @Override
     public void onOutcome(DeliveredMessage delivered, AttemptOutcome outcome) {
         end(outcome);
@@ -94,7 +100,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     /** Thread-safe. The turn also runs after the activation has ended, since the next one may be waiting for it. */
     void end(AttemptOutcome outcome) {
         result = outcome;
-        sender.activation.host.runInTurn(this);
+        sender.activation.host.runInTurn(false, this);
     }
 
     @Override

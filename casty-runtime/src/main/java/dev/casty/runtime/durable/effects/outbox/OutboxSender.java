@@ -99,7 +99,7 @@ public final class OutboxSender {
     /** Resumes sending after the actor has started or restarted. */
     public void resume() {
         var waiting = recovered;
-        if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
+        if (!waiting.isEmpty() && activation.runsBackgroundWork()) {
             recovered = List.of();
             destinations.all().forEach(retries::checkUnanswered);
             sweeper.closeNow();
@@ -226,7 +226,7 @@ public final class OutboxSender {
         try {
             var content = contentOf(destination, delivery);
             var handover = activation.system.attemptsInFlight();
-            var inherited = handover.isEmpty() ? null : handover.take(handoverKey(delivery));
+            var inherited = handover.isEmpty() ? null : handover.take(handoverKey(destination, delivery));
             if (inherited == null || isWithdrawn(delivery)) {
                 attempt.withContent(content).send();
             } else {
@@ -369,6 +369,10 @@ public final class OutboxSender {
             });
         } else if (channel.head() == null && sequence.isDone() && destination.unconfirmedAttempts == 0) {
             sweeper.drained(destination, sequence);
+        }
+        if ((mustCommit || head.hasLostAttempt)
+                && activation.persistence.recovery().guard() != null) {
+            activation.write(); // another instance may continue from the journal at any time
         }
         activation.bookkeeping.writeLater();
     }
@@ -520,7 +524,7 @@ public final class OutboxSender {
         for (var destination : destinations.all()) {
             var head = destination.channel.head();
             if (head != null) {
-                handOver(head, isMoving);
+                handOver(destination, head, isMoving);
             }
             if (head != null
                     && !isParked()
@@ -530,7 +534,7 @@ public final class OutboxSender {
         }
     }
 
-    private void handOver(PendingDelivery call, boolean isMoving) {
+    private void handOver(Destination destination, PendingDelivery call, boolean isMoving) {
         var attempt = call.lastAttempt;
         var calls = activation.system.attemptsInFlight();
         if (isMoving) {
@@ -538,16 +542,16 @@ public final class OutboxSender {
                 attempt.withdraw();
             }
         } else if (call.reply != null) {
-            calls.put(handoverKey(call), CompletableFuture.completedFuture(new AttemptOutcome.Handled(call.reply)));
+            calls.put(
+                    handoverKey(destination, call),
+                    CompletableFuture.completedFuture(new AttemptOutcome.Handled(call.reply)));
         } else if (attempt != null) {
-            calls.put(handoverKey(call), attempt.handOver());
+            calls.put(handoverKey(destination, call), attempt.handOver());
         }
     }
 
-    /**
-     * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost.
-     */
-    private String handoverKey(PendingDelivery delivery) {
-        return activation.generation() + "/" + delivery.entry.id();
+    /** A durable receiver's outcome holds only in its generation, because its commit may be among those that were lost. */
+    private String handoverKey(Destination destination, PendingDelivery delivery) {
+        return (destination.channel.isPipelined() ? activation.generation() + "/" : "") + delivery.entry.id();
     }
 }

@@ -1,0 +1,279 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.supervision.ActorFailure;
+import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.effects.context.InboxItem;
+import dev.casty.runtime.storage.tenure.Tenure;
+import dev.casty.runtime.storage.tenure.Tenure.Pin;
+import dev.casty.runtime.storage.tenure.TenureGuard;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets one activation of a durable actor act only while its instance has the journal's lease. Messages, hooks and the tasks of its effects
+ * all pass here. A cell has a gate only if instances may take turns at the journal. Confined to the actor's thread.
+ *
+ * <p>Without the lease, the activation is suspended: its messages stay in the mailbox, and its tasks wait here. When it resumes, it compares
+ * its state with the journal, and restarts if another instance has changed that. A message always asks for the lease. A task doesn't if a newer
+ * instance is in charge of the class, which continues the stored work as it would after a crash.
+ */
+final class LeaseGate {
+    /** How often a suspended actor for which callers wait checks whether another instance has changed it. */
+    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Cell cell;
+    private final Persistence persistence;
+    private final TenureGuard guard;
+    private final Queue<Runnable> tasks = new ArrayDeque<>(0);
+
+    private volatile Stage stage = Stage.ACTIVE;
+    private boolean isWanted;
+    private boolean isWatching;
+
+    /** Lets one message follow a comparison or a start even if the instance is about to yield, so that short tenures can't starve the actor. */
+    private boolean hasJustResumed;
+
+    /** The callbacks whose messages to their own actor may be unhandled. */
+    private int finishingCallbacks;
+
+    private enum Stage {
+        ACTIVE,
+        /** The fields are not known to be current, and tasks wait for the next start or the stop. */
+        OUTDATED,
+        CLOSED
+    }
+
+    LeaseGate(Cell cell, Persistence persistence, TenureGuard guard) {
+        this.cell = cell;
+        this.persistence = persistence;
+        this.guard = guard;
+    }
+
+    // ---- messages and tasks
+
+    /** Returns whether the actor may handle the next element. If not, a system message resumes the cell. */
+    boolean admits(Object element) {
+        if (element instanceof ReceiveTimeout timeout && timeout.message() instanceof SystemMessage.Passivate) {
+            return true;
+        }
+        isWanted = !tasks.isEmpty() || !(hasJustResumed && !guard.isInDoubt() || guard.mayAct());
+        hasJustResumed = false;
+        return !isWanted;
+    }
+
+    /** Runs a task now, or when the activation resumes or ends. */
+    static void run(@Nullable LeaseGate gate, boolean isForCaller, Runnable task) {
+        if (gate == null || gate.stage == Stage.CLOSED) {
+            task.run();
+            return;
+        }
+        gate.tasks.add(task);
+        if (gate.stage == Stage.ACTIVE && gate.guard.mayAct()) {
+            gate.runTasks();
+        } else {
+            gate.isWanted |= isForCaller;
+        }
+    }
+
+    private void runTasks() {
+        for (var task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+    }
+
+    /** Keeps other instances from the actor until it has handled what a callback has sent to it, which is usually the result. */
+    void afterCallback() {
+        finishingCallbacks++;
+        // Another thread only reaches the barrier after this activation has ended.
+        Runnable finish = () -> cell.enqueue(new Barrier(() -> finishingCallbacks--));
+        cell.afterOwnCommit(DeferredEffect.of(finish, (reason, cause) -> finish.run()));
+    }
+
+    // ---- suspending and resuming
+
+    /** Ends a turn, and arranges for the activation to resume if anything waits for it. */
+    void afterTurn() {
+        hasJustResumed = false;
+        guard.leave(cell.isRunning() ? pin() : Pin.NONE);
+        if (stage != Stage.ACTIVE) {
+            guard.validated(Tenure.NONE); // so that nothing enters after the last turn
+            return;
+        } else if (isWanted || !tasks.isEmpty() && !hasHandedOver()) {
+            guard.request(() -> inTurn(this::resume));
+        } else if (!tasks.isEmpty()) {
+            CellEffects.ifPresent(cell, ActorEffects::forgetFailures);
+        }
+        if (!isWatching && isAwaited()) {
+            isWatching = true;
+            var scheduler = cell.environment().scheduler();
+            guard.tenure.whenOver(
+                    guard.validIn(), guard, () -> scheduler.schedule(WATCH_NANOS, () -> inTurn(this::watch)));
+        }
+    }
+
+    private Pin pin() {
+        if (finishingCallbacks > 0) {
+            return Pin.FINISHING_CALLBACK;
+        }
+        return UnfinishedWork.delays(cell, Departure.HANDOVER) ? Pin.AWAITING_CALLBACK : Pin.NONE;
+    }
+
+    /** Whether the activation is suspended, and has left its effects to another instance. */
+    boolean hasHandedOver() {
+        return guard.tenure.isSuperseded(cell.type().stableName()) && !hasCaller() && !guard.mayContinue();
+    }
+
+    private boolean hasCaller() {
+        var effects = cell.cold().effects;
+        return UnfinishedWork.has(cell, Work.OWED_REPLY)
+                || UnfinishedWork.has(cell, Work.CALLBACK)
+                || effects != null && effects.hasWaitingAttempts()
+                || cell.is(CellState.THROTTLED);
+    }
+
+    /** Whether something that exists only in this process waits for a change, which another instance may make. */
+    private boolean isAwaited() {
+        return hasCaller()
+                || UnfinishedWork.has(cell, Work.STASHED)
+                        && cell.ensureStash().elements().anyMatch(each -> !(each instanceof InboxItem));
+    }
+
+    private void watch() {
+        isWatching = false;
+        if (!isAwaited() || !guard.isInDoubt()) {
+            return;
+        } else if (guard.tenure.current() != Tenure.NONE) {
+            isWanted = true;
+            return;
+        }
+        isWatching = true;
+        var unused = persistence
+                .recovery()
+                .checkAsStored()
+                .whenComplete((isAsStored, failure) -> inTurn(() -> {
+                    isWatching = false;
+                    isWanted |= failure == null && !isAsStored;
+                }));
+    }
+
+    /** Thread-safe. A turn would reactivate an actor that has been passivated. */
+    private void inTurn(Runnable task) {
+        if (stage != Stage.CLOSED) {
+            cell.runInTurn(task);
+        }
+    }
+
+    private void resume() {
+        try {
+            long tenure = stage == Stage.ACTIVE ? enter() : Tenure.NONE;
+            if (tenure != Tenure.NONE && revalidate(tenure)) {
+                isWanted = false;
+                runTasks();
+            } else if (tenure != Tenure.NONE && cell.isRunning()) {
+                Supervisor.of(cell).replaceOutdatedInstance();
+            }
+        } catch (JournalException e) {
+            stage = Stage.OUTDATED;
+            Supervisor.writeFailed(cell, e);
+        }
+    }
+
+    private long enter() {
+        var lost = persistence.ownership().lost();
+        if (lost != null) {
+            throw lost;
+        }
+        return guard.enter();
+    }
+
+    /** Returns whether the state is current. If not, everything that this activation has derived from it ends. */
+    private boolean revalidate(long tenure) {
+        hasJustResumed = true;
+        if (tenure != guard.validIn() && !persistence.recovery().revalidate()) {
+            stage = Stage.OUTDATED;
+            CellEffects.close(cell, false);
+            cell.environment().effects().eventWatches().end(cell.path());
+            return false;
+        }
+        guard.validated(tenure);
+        return true;
+    }
+
+    // ---- starting and stopping, which block because they can't be put off
+
+    private long awaitLease() {
+        var thread = Thread.currentThread();
+        var dispatcher = cell.environment().dispatcher();
+        long tenure;
+        while ((tenure = enter()) == Tenure.NONE) {
+            if (thread.isInterrupted()) {
+                throw new JournalUnavailableException(
+                        cell.path() + " was interrupted while it waited for the journal's lease", null);
+            }
+            guard.leave(Pin.NONE);
+            guard.request(() -> dispatcher.unpark(thread));
+            dispatcher.park(WATCH_NANOS);
+        }
+        return tenure;
+    }
+
+    /** Waits for the lease, and returns whether another instance may have written since the state was read. */
+    boolean beforeStart() {
+        long before = guard.validIn();
+        try {
+            long tenure = awaitLease();
+            revalidate(tenure);
+            return tenure != before;
+        } finally {
+            stage = persistence.ownership().lost() == null ? Stage.ACTIVE : Stage.OUTDATED;
+        }
+    }
+
+    /**
+     * Returns whether a stopping actor's fields are current. A suspended activation ends like a crashed one, without a last entry, unless a hook
+     * or a reply depends on its fields, or a passivation has to store its spec.
+     */
+    static boolean beforeStop(Cell cell) {
+        var gate = cell.gate();
+        return gate == null || gate.keepsState();
+    }
+
+    private boolean keepsState() {
+        if (stage == Stage.ACTIVE && !guard.mayAct()) {
+            boolean needsState = cell.type().hasStopHook()
+                    || UnfinishedWork.owesReplies(cell)
+                    || !cell.isKeyed() && !cell.isStopping();
+            try {
+                if (needsState && cell.instanceIfAny() != null && revalidate(awaitLease())) {
+                    return true;
+                } else if (persistence.isLoaded()) {
+                    persistence.awaitWrites();
+                }
+            } catch (JournalException e) {
+                Supervisor.of(cell).report(new ActorFailure(e, null), false);
+                cell.turn().abandonInstance();
+            }
+            stage = Stage.OUTDATED;
+        }
+        if (stage == Stage.OUTDATED) {
+            persistence.recovery().unload();
+        }
+        return stage != Stage.OUTDATED;
+    }
+
+    /** Ends the activation. Its tasks run nonetheless, because they pass results on to callers and to its successor. */
+    void close() {
+        stage = Stage.CLOSED;
+        guard.tenure.forget(guard);
+        runTasks();
+    }
+}
