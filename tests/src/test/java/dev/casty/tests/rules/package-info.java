@@ -1,4 +1,4 @@
-/** One short scenario for each rule of {@code docs/guide/delivery-guarantees.md}, on each kind of storage. */
+/** One short scenario for each rule of effects in {@code docs/reference/limits.md}, on each kind of storage. */
 @NullMarked
 package dev.casty.tests.rules;
 
