@@ -149,6 +149,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     }
 
     private void join(NodeSecurity security) {
+        node.wiring().match.setJoining(true);
         try {
             startAndJoin(security);
         } catch (RuntimeException | Error e) {
@@ -156,6 +157,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             throw e;
         }
         requireCompatiblePeers();
+        node.wiring().match.setJoining(false);
         health.onJoined();
     }
 

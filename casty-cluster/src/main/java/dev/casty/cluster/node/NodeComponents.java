@@ -168,6 +168,7 @@ final class NodeComponents {
                 settings.takeoverNanos());
         targets = new NamedTargets(context, mode.sharesJournal());
         match = new ProgramCompatibility(types);
+        local.setOtherReleases(() -> match.otherReleases(peer -> view.isLive(peer) || view.isStalled(peer)));
         PendingSpawns.serve(targets);
         var factory = new ClusteredActorFactory(local, types, refsInSpecs, match);
 

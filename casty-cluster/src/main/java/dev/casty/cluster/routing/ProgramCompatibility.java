@@ -2,8 +2,10 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.membership.Peer;
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.host.OtherRelease;
 import dev.casty.runtime.durable.spec.ConstructorSignature;
 import dev.casty.runtime.durable.spec.EncodedArguments;
+import dev.casty.runtime.durable.spec.Release;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,16 +29,25 @@ public final class ProgramCompatibility {
 
     private static final int CLASSES_PER_SIGNATURE = 100;
 
+    /** Announced in the same way, with the lines of the {@link Release}. Signatures have no order, so the parts are numbered. */
+    private static final String RELEASE = "@release";
+
+    private static final int PART_LENGTH = 60_000;
+
     private final TypeIndex types;
     private final List<String> classes;
 
     /** The classes of the peers whose release announces them. */
     private final Map<Peer, Set<String>> peerClasses = new ConcurrentHashMap<>();
 
+    /** The announced releases that differ from this node's. */
+    private final Map<Peer, OtherRelease> peerReleases = new ConcurrentHashMap<>();
+
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
     private volatile boolean acceptsAnyApplication;
+    private volatile boolean isJoining;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
@@ -44,6 +56,11 @@ public final class ProgramCompatibility {
             own.add(
                     CLASSES,
                     String.join("\n", classes.subList(from, Math.min(classes.size(), from + CLASSES_PER_SIGNATURE))));
+        }
+        var release = String.join("\n", Release.of(types).lines());
+        for (int from = 0; from < release.length(); from += PART_LENGTH) {
+            char number = (char) ('0' + from / PART_LENGTH);
+            own.add(RELEASE, number + release.substring(from, Math.min(release.length(), from + PART_LENGTH)));
         }
     }
 
@@ -90,6 +107,9 @@ public final class ProgramCompatibility {
                 peerClasses.put(
                         from, signatures.stream().flatMap(String::lines).collect(Collectors.toUnmodifiableSet()));
                 return;
+            } else if (name.equals(RELEASE)) {
+                recordRelease(from, signatures);
+                return;
             }
             var type = findType(name);
             if (type != null && !type.constructors().isEmpty() && incompatibility == null) {
@@ -97,6 +117,31 @@ public final class ProgramCompatibility {
             }
         });
         announced.add(from);
+    }
+
+    private void recordRelease(Peer from, Set<String> parts) {
+        if (!parts.equals(own.all().get(RELEASE))) {
+            var text = parts.stream()
+                    .sorted()
+                    .map(each -> each.substring(Math.min(1, each.length())))
+                    .collect(Collectors.joining());
+            peerReleases.put(from, Release.parse(text.lines().toList()));
+        }
+    }
+
+    /** While a node joins, it may already run actors, but doesn't know all announcements. */
+    public void setJoining(boolean on) {
+        isJoining = on;
+    }
+
+    /** Returns the releases of the running peers, if they differ from this node's. */
+    public List<OtherRelease> otherReleases(Predicate<Peer> isRunning) {
+        return isJoining
+                ? List.of(OtherRelease.UNKNOWN)
+                : peerReleases.entrySet().stream()
+                        .filter(each -> isRunning.test(each.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList();
     }
 
     /** Records that another node differs in a setting that must be the same on all nodes. */
@@ -144,6 +189,7 @@ public final class ProgramCompatibility {
     public void forget(Peer peer) {
         announced.remove(peer);
         peerClasses.remove(peer);
+        peerReleases.remove(peer);
     }
 
     /** Returns a description of the first incompatibility found, and how to fix it. */

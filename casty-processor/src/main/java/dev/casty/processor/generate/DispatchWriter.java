@@ -50,6 +50,7 @@ final class DispatchWriter {
             DispatchWriter::addMessageCodecs,
             HookWriter::addHooks,
             CallWriter::emit,
+            SagaWriter::addStepNames,
             DispatchWriter::addNumberOfMessage,
             DispatchWriter::addHandlers);
 

@@ -14,6 +14,7 @@ import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.model.declaration.Parameter;
@@ -70,6 +71,26 @@ public final class SagaWriter {
         return Stream.of(saga.actor(), saga.context(), saga.context().peerClass(prefix + "Ref"))
                 .<GeneratedFile>map(each -> new GeneratedFile.Source(file.build(file.visibleClassBuilder(each))))
                 .toList();
+    }
+
+    // @Override
+    // public List<String> sagaSteps() {
+    //     return List.of("flight", "car");
+    // }
+    static void addStepNames(ActorModel actor, TypeSpec.Builder dispatch) {
+        addNames("sagaSteps", actor.steps(), dispatch);
+        addNames(
+                "retiredSagaSteps",
+                actor.steps().stream().filter(SagaModel.Step::isRetired).toList(),
+                dispatch);
+    }
+
+    private static void addNames(String method, List<SagaModel.Step> steps, TypeSpec.Builder dispatch) {
+        if (!steps.isEmpty()) {
+            var names = commaSeparated(steps, each -> CodeBlock.of("$S", each.name()));
+            dispatch.addMethod(getter(
+                    method, ParameterizedTypeName.get(List.class, String.class), "$T.of($L)", List.class, names));
+        }
     }
 
     private static ClassName api(String name) {
@@ -154,7 +175,7 @@ public final class SagaWriter {
                 "cancel(message.reason(), false)");
         add(handler("Abort", api("Abort"), STATUS).addAnnotation(retry(List.of())), "cancel(message.reason(), true)");
         add(handler("Resolve", SagaModel.RESOLVE, STATUS).addAnnotation(retry(List.of())), "resolve(message)");
-        add(handler("Resume", api("Resume"), STATUS), "resume()");
+        add(handler("Resume", api("Resume"), STATUS).addAnnotation(retry(List.of())), "resume()");
         add(
                 handler("Await", api("GetResult"), TypeName.VOID)
                         .addParameter(ParameterizedTypeName.get(REPLY_TO, result), "replyTo")

@@ -17,6 +17,7 @@ import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.MessageWait;
+import dev.casty.runtime.actor.host.OtherRelease;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.RemoteCaller;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link HostedSystem}: a local system with the extra operations that a cluster node needs. */
@@ -80,6 +82,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public void wakeUpRefused(String path, String reason) {
         environment.effects().wakeUpRefused(path, reason);
+    }
+
+    @Override
+    public void setOtherReleases(Supplier<List<OtherRelease>> source) {
+        environment.effects().setOtherReleases(source);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.depth.Slow;
+import dev.casty.runtime.actor.host.OtherRelease;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -89,5 +90,17 @@ class ProgramCompatibilityTest {
         match.forget(OTHER);
         match.onAnnouncement(OTHER, new ConstructorsInUse());
         assertThat(match.missingOn(OTHER)).isEmpty();
+    }
+
+    @Test
+    void aNodeAssumesUnknownStepsUntilItHasJoined() {
+        var announcement = Unpooled.buffer();
+        match.write(announcement, List.of());
+        match.onAnnouncement(OTHER, ConstructorsInUse.read(announcement));
+
+        match.setJoining(true);
+        assertThat(match.otherReleases(peer -> true)).containsExactly(OtherRelease.UNKNOWN);
+        match.setJoining(false);
+        assertThat(match.otherReleases(peer -> true)).isEmpty();
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Reports that an actor is due but can't be created, for example because its class is missing. */
     void wakeUpRefused(String path, String reason);
+
+    /** Sets the source of the other nodes' releases, which sagas consult before each step. */
+    void setOtherReleases(Supplier<List<OtherRelease>> source);
 
     /** Returns a handle that sends each message to the actor that has the path at that time, if it is of this type. */
     HostedPath byPath(String path, ActorType<?, ?> type);

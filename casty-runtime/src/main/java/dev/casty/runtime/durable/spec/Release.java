@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.spec;
 
-import java.net.URLDecoder;
+import dev.casty.runtime.actor.host.OtherRelease;
+import dev.casty.spi.ActorType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,10 +18,12 @@ import java.util.Set;
  * <p>Each of the {@linkplain TypeIndex#identifyingClasses identifying classes} has a line with its name, and each step
  * has one such as {@code @step debit shop.Transfer}. Older versions take that for a class that they lack.
  */
-public final class Release {
+public final class Release implements OtherRelease {
+
     private static final String STEP = "@step";
     private static final String RETIRED = "@retired";
 
+    /** A step, with its name in URL encoding. */
     private record Step(String name, boolean isRetired) {}
 
     private final List<String> lines;
@@ -32,7 +35,7 @@ public final class Release {
         for (var line : lines) {
             var words = line.split(" ", 3);
             if (words.length == 3 && (words[0].equals(STEP) || words[0].equals(RETIRED))) {
-                var step = new Step(URLDecoder.decode(words[1], StandardCharsets.UTF_8), words[0].equals(RETIRED));
+                var step = new Step(words[1], words[0].equals(RETIRED));
                 steps.computeIfAbsent(words[2], any -> new ArrayList<>()).add(step);
             } else {
                 classes.add(line);
@@ -47,9 +50,8 @@ public final class Release {
         for (var name : names) {
             var type = Objects.requireNonNull(all.get(name), name);
             lines.add(printable(name));
-            for (var step : type.sagaSteps()) {
-                var kind = type.retiredSagaSteps().contains(step) ? RETIRED : STEP;
-                lines.add(kind + " " + URLEncoder.encode(step, StandardCharsets.UTF_8) + " " + printable(name));
+            for (var step : stepsOf(type)) {
+                lines.add(String.join(" ", step.isRetired() ? RETIRED : STEP, step.name(), printable(name)));
             }
         }
         return new Release(lines);
@@ -75,8 +77,23 @@ public final class Release {
      * no steps for the class. It is also false if each lacks a step of the other, because one may be the other renamed.
      */
     public boolean lacksStepsOf(Release other, String stableName) {
-        var own = stepsOf(stableName);
-        var theirs = other.stepsOf(stableName);
+        return isBehind(stepsOf(stableName), other.stepsOf(stableName));
+    }
+
+    @Override
+    public boolean addsStepAfter(String passed, ActorType<?, ?> saga) {
+        var theirs = stepsOf(saga);
+        var own = stepsOf(saga.stableName());
+        int next = own.stream().map(Step::name).toList().indexOf(encode(passed)) + 1;
+        return (next > 0 || passed.isEmpty())
+                && own.stream()
+                        .skip(next)
+                        .takeWhile(each -> !contains(theirs, each.name()))
+                        .anyMatch(each -> !each.isRetired())
+                && isBehind(theirs, own);
+    }
+
+    private static boolean isBehind(List<Step> own, List<Step> theirs) {
         return !own.isEmpty() && !covers(own, theirs) && covers(theirs, own);
     }
 
@@ -90,6 +107,16 @@ public final class Release {
 
     private List<Step> stepsOf(String stableName) {
         return steps.getOrDefault(printable(stableName), List.of());
+    }
+
+    private static List<Step> stepsOf(ActorType<?, ?> type) {
+        return type.sagaSteps().stream()
+                .map(each -> new Step(encode(each), type.retiredSagaSteps().contains(each)))
+                .toList();
+    }
+
+    private static String encode(String step) {
+        return URLEncoder.encode(step, StandardCharsets.UTF_8);
     }
 
     private static String printable(String name) {

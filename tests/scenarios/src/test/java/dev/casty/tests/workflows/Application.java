@@ -46,7 +46,7 @@ final class Application {
     }
 
     void deploy(CompiledRelease release, boolean isGraceful) {
-        deployment.deploy(release, isGraceful);
+        deployment.deploy(release, isGraceful, troubles::secondReleaseIsRunning);
         client = release.client(saga);
         isOnSecondRelease = true;
     }

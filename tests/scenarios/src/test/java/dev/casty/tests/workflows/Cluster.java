@@ -83,13 +83,16 @@ final class Cluster implements Deployment {
     }
 
     @Override
-    public void deploy(CompiledRelease release, boolean isGraceful) {
+    public void deploy(CompiledRelease release, boolean isGraceful, Runnable onMixed) {
         heal();
         forEachNode(node -> {
             if (!isGraceful) {
                 simulation.kill(node);
             }
             simulation.deploy(node, release.release());
+            if (node == 0) {
+                onMixed.run();
+            }
             simulation.advance(ROLLOUT_PAUSE);
         });
     }

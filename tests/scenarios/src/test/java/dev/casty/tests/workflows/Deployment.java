@@ -21,6 +21,6 @@ interface Deployment {
 
     void inject(Script.Inject fault);
 
-    /** Replaces the release on one node after the other. */
-    void deploy(CompiledRelease release, boolean isGraceful);
+    /** Replaces the release on one node after the other, and runs a task when both releases are running. */
+    void deploy(CompiledRelease release, boolean isGraceful, Runnable onMixed);
 }

@@ -8,8 +8,10 @@ import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.tests.fixtures.Defaults;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,32 @@ class GeneratedSagasTest {
         assertThat(extractPayout(Set.of(StepShape.Trait.STATIC_SERVICE), defaults, scratch))
                 .isNotEmpty()
                 .allMatch(each -> each.saga().isExtracted() && each.kind() != Violation.Kind.COMPILE_ERROR);
+    }
+
+    @Test
+    void aStepThatIsAddedAheadOfASagaTakesEffectOnEveryNode(@TempDir Path scratch) {
+        var steps = IntStream.range(0, 3)
+                .mapToObj(each -> new StepShape(each, StepShape.Work.CALL, Set.of(StepShape.Trait.UNDOABLE)))
+                .toList();
+        var saga = new SagaShape(
+                1, steps, new SagaShape.Change(SagaShape.Change.Kind.ADD, 1, 0), false, false, false, false);
+        var runs = new ArrayList<Run>();
+        var events = new ArrayList<Script.Event>();
+        for (int i = 1; i <= 20; i++) {
+            var delay = new Trouble("step0", Trouble.Kind.FAILS, i * 500L);
+            runs.add(new Run("run" + i, "key" + i, List.of(), List.of(delay), Run.Decision.RETRY));
+            events.add(new Script.Event(0, new Script.Start("run" + i)));
+        }
+        events.add(new Script.Event(1_000, new Script.Deploy(true)));
+        var script = new Script(1, Script.Topology.SHARED_JOURNAL, 2, List.of(new Script.Wave(runs, events, false)));
+        var tally = new Tally();
+
+        try (var build = Build.compile(List.of(saga), Defaults.V3, scratch, tally)) {
+            Runner.run(saga, script, build, tally);
+        }
+
+        assertThat(tally.findings).extracting(Finding::kind).isEmpty();
+        assertThat(tally.completed).isEqualTo(runs.size());
     }
 
     private static List<Finding> extractPayout(Set<StepShape.Trait> payout, Defaults defaults, Path scratch) {

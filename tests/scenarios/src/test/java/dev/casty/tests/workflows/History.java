@@ -21,6 +21,9 @@ final class History {
     /** The steps at which the saga could go neither forward nor back, and the operator decided. */
     final Set<String> resolved = new HashSet<>();
 
+    /** The steps of which any node has begun an attempt since the first node of a cluster got the second release. */
+    final Set<String> attemptedSinceRollout = new HashSet<>();
+
     final Set<Oracle.Wait> waits = new HashSet<>();
 
     boolean isStarted;

@@ -111,7 +111,7 @@ final class Oracle {
 
     private void checkCompleted(StepShape step) throws Violation {
         var name = step.name();
-        boolean isInFirst = isInRelease(step, history.startedOnSecondRelease);
+        boolean isInFirst = isInRelease(step, history.startedOnSecondRelease) || wasAddedAhead(step);
         boolean isInLast = isInRelease(step, outcome.isOnSecondRelease());
         if (!history.run.needs(step) || (!isInFirst && !isInLast)) {
             require(outcome.hasNone(step), Kind.EFFECT_LEFT, name + " must be skipped");
@@ -152,6 +152,13 @@ final class Oracle {
                 times == 1 || (times == 0 && outcome.deadLetters().contains(step)),
                 Kind.MESSAGE_LOST,
                 "the message for " + step + " was handled " + times + " times, and is no dead letter");
+    }
+
+    /** Whether the saga had yet to reach a new step when a release with that step began to run, on whichever node. */
+    private boolean wasAddedAhead(StepShape step) {
+        return saga.change().is(Change.Kind.ADD, step)
+                && history.attemptedSinceRollout.stream()
+                        .anyMatch(each -> saga.step(each).number() < step.number());
     }
 
     private boolean isInRelease(StepShape step, boolean isSecond) {

@@ -53,7 +53,7 @@ final class SingleNode implements Deployment {
     }
 
     @Override
-    public void deploy(CompiledRelease release, boolean isGraceful) {
+    public void deploy(CompiledRelease release, boolean isGraceful, Runnable onMixed) {
         heal();
         // A process runs the release of the thread that starts it.
         Thread.currentThread().setContextClassLoader(release.loader());

@@ -15,6 +15,7 @@ public final class Troubles implements StepInterceptor {
     private final Supplier<Duration> clock;
     private final Map<String, History> histories = new LinkedHashMap<>();
     private final Map<String, History> latestByKey = new HashMap<>();
+    private boolean isSecondReleaseRunning;
 
     /** A refusal by an account or by the booking service. */
     public static final class Declined extends RuntimeException {
@@ -42,6 +43,10 @@ public final class Troubles implements StepInterceptor {
         return "undo of " + target;
     }
 
+    void secondReleaseIsRunning() {
+        isSecondReleaseRunning = true;
+    }
+
     History add(Run run) {
         var history = new History(run, clock);
         histories.put(run.id(), history);
@@ -53,7 +58,11 @@ public final class Troubles implements StepInterceptor {
     public void before(StepId id, boolean isUndo) {
         var key = id.saga().replaceAll("^[^-]*-|/.*", "");
         var step = id.step().replace(SagaShape.MOVED, "");
-        enter(Objects.requireNonNull(latestByKey.get(key), key).run.id(), isUndo ? undoOf(step) : step);
+        var history = Objects.requireNonNull(latestByKey.get(key), key);
+        if (isSecondReleaseRunning && !isUndo) {
+            history.attemptedSinceRollout.add(step);
+        }
+        enter(history.run.id(), isUndo ? undoOf(step) : step);
     }
 
     /** Throws if the target fails or refuses before it takes effect. */

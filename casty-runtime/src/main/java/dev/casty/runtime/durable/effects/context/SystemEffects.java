@@ -4,6 +4,7 @@ import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
+import dev.casty.runtime.actor.host.OtherRelease;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.StateLocks;
@@ -27,9 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +77,7 @@ public final class SystemEffects {
     private volatile Runnable logListener = () -> {};
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
     private final RequestAges requestAges = new RequestAges();
+    private volatile Supplier<? extends List<? extends OtherRelease>> otherReleases = List::of;
 
     public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
         processId = platform.clock().wallMillis() * 31 + platform.clock().nanoTime();
@@ -162,6 +167,16 @@ public final class SystemEffects {
 
     public void eventLogged() {
         logListener.run();
+    }
+
+    /** Returns the releases of the application's other running processes. Those that equal this one may be left out. */
+    public List<? extends OtherRelease> otherReleases() {
+        return otherReleases.get();
+    }
+
+    /** Sets the source of {@link #otherReleases}. It is called for each step of a saga, so it must be cheap. */
+    public void setOtherReleases(Supplier<? extends List<? extends OtherRelease>> source) {
+        otherReleases = source;
     }
 
     // ---- the wall clock
@@ -258,10 +273,11 @@ public final class SystemEffects {
             text.add("stuck deliveries, replies or reminders: " + effects.size() + ". The oldest is " + oldest.message()
                     + " from " + oldest.sender() + " to " + oldest.receiver());
         }
-        if (!sagas.isEmpty()) {
-            text.add("sagas that wait for an operator: " + sagas.size() + ". The oldest is "
-                    + sagas.getFirst().sender() + " at " + sagas.getFirst().message());
-        }
+        sagas.stream()
+                .collect(Collectors.groupingBy(WaitingSagas::awaitedBy, TreeMap::new, Collectors.toList()))
+                .forEach((awaited, group) -> text.add("sagas that wait for " + awaited + ": " + group.size()
+                        + ". The oldest is " + group.getFirst().sender() + " at "
+                        + group.getFirst().message()));
         return Stream.concat(effects.stream(), sagas.stream())
                 .map(StuckEffect::age)
                 .max(Comparator.naturalOrder())

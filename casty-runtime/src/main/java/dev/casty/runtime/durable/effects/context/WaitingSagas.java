@@ -16,15 +16,30 @@ import java.util.SequencedMap;
 public final class WaitingSagas {
     public static final Duration INTERVAL = Duration.ofMinutes(5);
 
-    private static final long EXPIRY_NANOS = INTERVAL.plusMinutes(1).toNanos();
+    /** The reason of a saga that needs no operator. */
+    public static final String LACKS_STEP =
+            "another running release has a step that this one lacks. Finish the rollout, or roll it back";
+
+    private static final Duration GRACE = Duration.ofMinutes(1);
     private static final int MAX_LISTED = 10_000;
 
     private final Clock clock;
     private final SequencedMap<String, Report> reports = new LinkedHashMap<>();
 
     private record Report(String path, String step, String reason, Instant since, long nanos) {
+        /** A saga that waits for a release reports itself several times a minute. */
+        Duration lifetime() {
+            return reason.equals(LACKS_STEP) ? GRACE : INTERVAL.plus(GRACE);
+        }
+
         StuckEffect describe(Instant now) {
-            return new StuckEffect(path, path, "the step " + step, 0, Duration.between(since, now), reason);
+            return new StuckEffect(
+                    path,
+                    path,
+                    step.isEmpty() ? "its end" : "the step " + step,
+                    0,
+                    Duration.between(since, now),
+                    reason);
         }
     }
 
@@ -49,10 +64,16 @@ public final class WaitingSagas {
 
     /** Returns the sagas as stuck effects, oldest first. */
     synchronized List<StuckEffect> stuck() {
-        reports.values().removeIf(each -> clock.nanoTime() - each.nanos() > EXPIRY_NANOS);
+        reports.values()
+                .removeIf(each ->
+                        clock.nanoTime() - each.nanos() > each.lifetime().toNanos());
         return reports.values().stream()
                 .sorted(Comparator.comparing(Report::since))
                 .map(each -> each.describe(clock.instant()))
                 .toList();
+    }
+
+    static String awaitedBy(StuckEffect saga) {
+        return saga.lastCause().equals(LACKS_STEP) ? "a release that has their next step" : "an operator";
     }
 }

@@ -34,6 +34,10 @@ final class SagaDriver<R extends @Nullable Object> {
     /** The step name in the reminder that deletes an ended saga. */
     static final String DELETION = "";
 
+    private static final long MIN_CHECK_MILLIS = 250;
+    private static final long MAX_CHECK_MILLIS = 15_000;
+    private static final Duration MAX_SILENT_WAIT = Duration.ofMinutes(1);
+
     final SagaPlan plan;
     final SagaResults<R> results;
 
@@ -49,7 +53,7 @@ final class SagaDriver<R extends @Nullable Object> {
         this.context = context;
         this.cell = cell;
         this.session = session;
-        plan = new SagaPlan(session.activation.path, saga.sagaSteps(context));
+        plan = new SagaPlan(session.activation.path, saga.sagaSteps(context), session::lacksStepAfter);
         results = new SagaResults<>(saga, session);
     }
 
@@ -178,8 +182,13 @@ final class SagaDriver<R extends @Nullable Object> {
         var next = first;
         Object time = null;
         while (next == Next.DECIDE) {
-            saveProgress(context.clock().instant());
+            boolean isHeld = machine().staysHeld();
+            boolean keepsWaiting = isHeld && state().step().equals(status().step());
+            saveProgress(keepsWaiting ? status().since() : context.clock().instant());
             if (awaitsStart()) {
+                break;
+            } else if (isHeld) {
+                awaitRelease();
                 break;
             } else if (defersConditions) {
                 trigger(new Resume());
@@ -210,6 +219,23 @@ final class SagaDriver<R extends @Nullable Object> {
         if (next != Next.END) {
             boolean isPrepared = state().step().equals(session.unattempted);
             store(isPrepared ? machine().beforeAttempt() : state());
+        }
+    }
+
+    /** Checks again at growing intervals. The reminder makes the saga due work for whichever process has it by then. */
+    private void awaitRelease() {
+        var waited = Duration.between(status().since(), context.clock().instant());
+        long delayMillis = Math.clamp(waited.toMillis() / 2, MIN_CHECK_MILLIS, MAX_CHECK_MILLIS);
+        cell.remind(SagaNotes.REMINDER, Duration.ofMillis(delayMillis), Duration.ZERO, new Resume());
+        if (waited.compareTo(MAX_SILENT_WAIT) >= 0) {
+            var system = session.activation.system;
+            if (!system.waitingSagas().contains(plan.saga())) {
+                system.events()
+                        .warn(
+                                session.activation.type().actorClass(),
+                                plan.saga() + " waits, because " + WaitingSagas.LACKS_STEP);
+            }
+            listAsStuck(WaitingSagas.LACKS_STEP);
         }
     }
 
@@ -345,11 +371,15 @@ final class SagaDriver<R extends @Nullable Object> {
 
     /** Lists the saga as stuck, and has it reactivated to repeat that, on whichever node it is by then. */
     void report(String reason) {
+        listAsStuck(reason);
+        remind(WaitingSagas.INTERVAL, REPORT);
+    }
+
+    private void listAsStuck(String reason) {
         var waiting = session.activation.system.waitingSagas();
         var status = status();
         session.activation.hold(
                 DeferredEffect.of(() -> waiting.report(plan.saga(), status.step(), reason, status.since())));
-        remind(WaitingSagas.INTERVAL, REPORT);
     }
 
     private void end() throws Exception {

@@ -94,7 +94,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
         return state.phase() == Phase.RUNNING
                 && !(state.stage() == Stage.CALLING && state.step().equals(step))
                 && (state.reason().isEmpty() || driver.machine().isAtFinalStep())
-                && driver.plan.indexOf(step) >= driver.plan.indexOf(state.step());
+                && driver.plan.indexOf(step) >= driver.machine().position();
     }
 
     private boolean reject(Object message, String problem, boolean isRepetition) {

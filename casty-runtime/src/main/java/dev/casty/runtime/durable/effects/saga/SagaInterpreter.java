@@ -151,7 +151,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         }
         var state = driver.state();
         switch (state.stage()) {
-            case DECIDING -> driver.perform(Next.DECIDE, true);
+            case DECIDING -> driver.perform(Next.DECIDE, state.heldAfter() == null);
             case ATTEMPTING -> repeatTrigger(state);
             case WAITING -> inbox.receiveStored();
             case CALLING -> endIfResultsAreDropped(state);

@@ -100,6 +100,9 @@ final class SagaLedger {
         out.packString(state.point());
         writeNames(state.replacements().settled(), out);
         writeNames(state.replacements().promised(), out);
+        if (state.heldAfter() != null) {
+            out.packString(state.heldAfter()); // Preview 5 ignores it
+        }
         return ByteBufUtil.getBytes(out.buffer());
     }
 
@@ -143,7 +146,7 @@ final class SagaLedger {
         var status = progress.status();
         var in = ledger == null ? null : new Unpacker(Unpooled.wrappedBuffer(ledger));
         boolean isCurrent = in != null && in.unpackInt() == positionOf(progress);
-        var stored = in == null ? SagaState.NEW : read(in);
+        var stored = in == null || ledger == null ? SagaState.NEW : read(in, ledger.length);
         var completed = status.completed().stream()
                 .map(name -> completed(name, stored, plan))
                 .toList();
@@ -156,11 +159,12 @@ final class SagaLedger {
                 stage == Stage.BLOCKED ? stored.reason() : status.reason(),
                 completed,
                 stored.isPastPoint() ? stored.point() : pointOf(completed, plan, isCurrent),
-                stored.replacements());
+                stored.replacements(),
+                isCurrent ? stored.heldAfter() : null);
     }
 
     @SuppressWarnings("EnumOrdinal") // part of the format
-    private static SagaState read(Unpacker in) {
+    private static SagaState read(Unpacker in, int length) {
         var stage = Stage.values()[in.unpackInt()];
         var work = new Work(
                 in.unpackBoolean(),
@@ -177,7 +181,8 @@ final class SagaLedger {
         }
         var point = in.unpackString();
         var replacements = new Replacements(readNames(in), readNames(in));
-        return new SagaState(Phase.RUNNING, "", stage, work, reason, completed, point, replacements);
+        var heldAfter = in.offset() < length ? in.unpackString() : null;
+        return new SagaState(Phase.RUNNING, "", stage, work, reason, completed, point, replacements, heldAfter);
     }
 
     private static Completed completed(String name, SagaState stored, SagaPlan plan) {

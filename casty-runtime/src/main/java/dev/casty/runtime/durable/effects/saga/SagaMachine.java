@@ -28,7 +28,7 @@ final class SagaMachine {
     /** The work that follows an event. */
     enum Next {
         NOTHING,
-        /** Evaluate the condition of the current step, and report it with {@link #decided}. */
+        /** Unless the saga {@link #staysHeld}, evaluate the condition of the current step, and report it with {@link #decided}. */
         DECIDE,
         /** Start the current step or its undo method. */
         BEGIN,
@@ -58,6 +58,7 @@ final class SagaMachine {
     private String reason;
     private String point;
     private Replacements replacements;
+    private @Nullable String heldAfter;
 
     SagaMachine(SagaPlan plan, SagaState state) {
         this.plan = plan;
@@ -69,10 +70,11 @@ final class SagaMachine {
         reason = state.reason();
         point = state.point();
         replacements = state.replacements();
+        heldAfter = state.heldAfter();
     }
 
     SagaState state() {
-        return new SagaState(phase, step, stage, work, reason, List.copyOf(completed), point, replacements);
+        return new SagaState(phase, step, stage, work, reason, List.copyOf(completed), point, replacements, heldAfter);
     }
 
     SagaStep current() {
@@ -95,11 +97,38 @@ final class SagaMachine {
             return undoNext();
         }
         requireKnownSteps();
-        int at = index;
-        for (; at < plan.steps().size() && !plan.applies(plan.steps().get(at), state()); at++) {
-            replacements = plan.after(plan.steps().get(at), state());
+        moveTo(Phase.RUNNING, plan.nameAt(index), Stage.DECIDING, Work.NONE, Next.DECIDE);
+        var passed = index == 0 ? "" : plan.nameAt(index - 1);
+        if (plan.lacksStepAfter().test(passed)) {
+            heldAfter = passed;
+        } else if (!step.isEmpty() && !plan.applies(current(), state())) {
+            return decided(false);
         }
-        return moveTo(Phase.RUNNING, plan.nameAt(at), Stage.DECIDING, Work.NONE, Next.DECIDE);
+        return Next.DECIDE;
+    }
+
+    /** Returns whether the saga must wait for another release. If that is over, it moves to this release's next step. */
+    boolean staysHeld() {
+        if (heldAfter != null && !plan.lacksStepAfter().test(heldAfter)) {
+            if (knows(heldAfter)) {
+                decideFrom(position());
+            } else {
+                heldAfter = null;
+            }
+        }
+        return heldAfter != null;
+    }
+
+    /** Returns the index of the first step that the saga has not passed. */
+    int position() {
+        if (heldAfter == null || !knows(heldAfter)) {
+            return plan.indexOf(step);
+        }
+        return heldAfter.isEmpty() ? 0 : plan.indexOf(heldAfter) + 1;
+    }
+
+    private boolean knows(String passed) {
+        return passed.isEmpty() || plan.find(passed).isPresent();
     }
 
     /** Throws unless the saga can go forward. After a rollback, a step that the release lacks may be half of a pair. */
@@ -132,6 +161,7 @@ final class SagaMachine {
         step = nextStep;
         stage = nextStage;
         work = nextWork;
+        heldAfter = null;
         return next;
     }
 
@@ -371,6 +401,8 @@ final class SagaMachine {
             return Optional.of("is already completed");
         } else if (phase != Phase.RUNNING) {
             return Optional.empty();
+        } else if (heldAfter != null && step.isEmpty()) {
+            return Optional.of("can't be canceled, because it has run the last step of an earlier release");
         } else if (!last.isEmpty()) {
             return Optional.of("can no longer be canceled, because its completed step " + last + " has no undo method");
         }
@@ -477,6 +509,8 @@ final class SagaMachine {
         var action = decision.action();
         if (stage == Stage.ENDED || !step.equals(decision.step())) {
             return Optional.of("is not at the step " + decision.step());
+        } else if (heldAfter != null && action == Resolve.Action.SKIP) {
+            return Optional.of("waits for a release that has an earlier step. Finish the rollout, or roll it back");
         } else if (stage == Stage.CALLING) {
             return Optional.of(
                     "waits for the results of calls. Drop those that must not be retried, which withdraws them");

@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * The steps of a saga in the running release.
  *
  * @param saga the saga's path, for error messages
+ * @param lacksStepAfter whether another running release has a step that this one lacks, directly after the named step, or
+ *     at the start for an empty name
  */
-record SagaPlan(String saga, List<SagaStep> steps) {
+record SagaPlan(String saga, List<SagaStep> steps, Predicate<String> lacksStepAfter) {
     Optional<SagaStep> find(String name) {
         for (var each : steps) {
             if (each.name().equals(name)) {

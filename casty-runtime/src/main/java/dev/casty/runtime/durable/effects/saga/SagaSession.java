@@ -125,6 +125,12 @@ public final class SagaSession {
         }
     }
 
+    /** See {@link SagaPlan#lacksStepAfter}. */
+    boolean lacksStepAfter(String passed) {
+        return activation.system.otherReleases().stream()
+                .anyMatch(each -> each.addsStepAfter(passed, activation.type()));
+    }
+
     boolean waitsInDoubt() {
         return Policy.of(activation.type()).waitsInDoubt();
     }

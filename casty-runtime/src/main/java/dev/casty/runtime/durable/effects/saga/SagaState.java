@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.saga.SagaStatus.Phase;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The position and the obligations of a saga.
@@ -11,6 +12,8 @@ import java.util.Set;
  * @param reason why the saga is or will be undone, or an empty string
  * @param completed the steps that have taken effect, or may have, oldest first
  * @param point the final step that has succeeded, or an empty string
+ * @param heldAfter null unless the saga waits for a release that has a further step before the current one. It is then the
+ *     last step that the saga has passed, or an empty string if there is none
  */
 record SagaState(
         Phase phase,
@@ -20,9 +23,10 @@ record SagaState(
         String reason,
         List<Completed> completed,
         String point,
-        Replacements replacements) {
+        Replacements replacements,
+        @Nullable String heldAfter) {
     static final SagaState NEW =
-            new SagaState(Phase.RUNNING, "", Stage.DECIDING, Work.NONE, "", List.of(), "", Replacements.NONE);
+            new SagaState(Phase.RUNNING, "", Stage.DECIDING, Work.NONE, "", List.of(), "", Replacements.NONE, null);
 
     /** The progress of the current step, or of its undo method. The ordinals are stored. */
     enum Stage {
@@ -126,7 +130,7 @@ record SagaState(
     }
 
     SagaState with(Work next) {
-        return new SagaState(phase, step, stage, next, reason, completed, point, replacements);
+        return new SagaState(phase, step, stage, next, reason, completed, point, replacements, heldAfter);
     }
 
     boolean isPastPoint() {

@@ -90,7 +90,8 @@ final class Explorer {
                 "saga",
                 IntStream.range(0, shapes.size())
                         .mapToObj(at -> shapes.get(at).toStep("" + at))
-                        .toList());
+                        .toList(),
+                passed -> false);
     }
 
     /** The compiler warns about a first step that can't be undone and doesn't say so. */

@@ -38,7 +38,7 @@ class SagaMachineTest {
 
     /** Runs the steps of a release until the saga has begun {@code wait}, or has ended. */
     private static SagaState run(SagaState from, List<String> log, SagaStep... steps) {
-        var machine = new SagaMachine(new SagaPlan("saga", List.of(steps)), from);
+        var machine = new SagaMachine(new SagaPlan("saga", List.of(steps), passed -> false), from);
         var next = from == SagaState.NEW ? machine.start() : machine.received("");
         while (next != Next.END && machine.state().stage() != Stage.WAITING) {
             if (next == Next.DECIDE) {
@@ -62,7 +62,7 @@ class SagaMachineTest {
 
     @Test
     void aLastStepThatNothingCanUndoCompletesTheSagaDespiteATimeoutAndACancellation() {
-        var machine = new SagaMachine(new SagaPlan("saga", List.of(step("pay"))), SagaState.NEW);
+        var machine = new SagaMachine(new SagaPlan("saga", List.of(step("pay")), passed -> false), SagaState.NEW);
         machine.start();
         machine.decided(true);
         machine.attemptEnded(1, "");
@@ -82,8 +82,8 @@ class SagaMachineTest {
             step("note").reach(SagaStep.Reach.NONE),
             SagaStep.await("wait", (id, message) -> {})
         };
-        var machine =
-                new SagaMachine(new SagaPlan("saga", List.of(steps)), run(SagaState.NEW, new ArrayList<>(), steps));
+        var machine = new SagaMachine(
+                new SagaPlan("saga", List.of(steps), passed -> false), run(SagaState.NEW, new ArrayList<>(), steps));
 
         assertThat(machine.whyNotCancelable(false)).isPresent();
         machine.timedOut();
@@ -97,8 +97,8 @@ class SagaMachineTest {
                     .reach(SagaStep.Reach.BOTH)
                     .undo("refund", (id, message) -> {})
                     .undoReach(SagaStep.Reach.BOTH);
-            var machine =
-                    new SagaMachine(new SagaPlan("saga", List.of(requests ? debit.requests() : debit)), SagaState.NEW);
+            var machine = new SagaMachine(
+                    new SagaPlan("saga", List.of(requests ? debit.requests() : debit), passed -> false), SagaState.NEW);
             machine.start();
             machine.decided(true);
             machine.attemptEnded(1, "");
@@ -128,5 +128,19 @@ class SagaMachineTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aHeldSagaIsBeforeEveryStepThatTheNextReleaseHasAddedThere() {
+        var old = new SagaMachine(new SagaPlan("saga", List.of(step("pay")), String::isEmpty), SagaState.NEW);
+        old.start();
+        assertThat(old.staysHeld()).isTrue();
+
+        var steps = List.of(step("screen"), step("approve"), step("pay"));
+        var next = new SagaMachine(new SagaPlan("saga", steps, passed -> false), old.state());
+
+        assertThat(next.position()).isZero();
+        assertThat(next.staysHeld()).isFalse();
+        assertThat(next.current().name()).isEqualTo("screen");
     }
 }
