@@ -47,10 +47,10 @@ module dev.casty {
     exports dev.casty.runtime.durable.inspection to
             dev.casty.cluster,
             dev.casty.journal.tool,
+            dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.durable.layout to
-            dev.casty.cluster,
-            dev.casty.postgres;
+            dev.casty.cluster;
     exports dev.casty.runtime.durable.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;

@@ -79,6 +79,7 @@ class ArchitectureTest {
 
     /** Packages and classes that are public for a user that this test can't see, usually another module. */
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
+            "dev.casty.runtime.storage.tenure.OtherInstances",
             "dev.casty.runtime.actor.failure.ConstructorArgsCodec",
             "dev.casty.runtime.actor.host",
             "dev.casty.runtime.durable.layout",

@@ -7,9 +7,9 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.runtime.storage.tenure.Tenure.Pin;
 import dev.casty.runtime.storage.tenure.TenureGuard;
@@ -39,9 +39,6 @@ final class LeaseGate {
     private boolean isWanted;
     private boolean isWatching;
 
-    /** Lets one message follow a comparison or a start even if the instance is about to yield, so that short tenures can't starve the actor. */
-    private boolean hasJustResumed;
-
     /** The callbacks whose messages to their own actor may be unhandled. */
     private int finishingCallbacks;
 
@@ -65,8 +62,10 @@ final class LeaseGate {
         if (element instanceof ReceiveTimeout timeout && timeout.message() instanceof SystemMessage.Passivate) {
             return true;
         }
-        isWanted = !tasks.isEmpty() || !(hasJustResumed && !guard.isInDoubt() || guard.mayAct());
-        hasJustResumed = false;
+        isWanted = !tasks.isEmpty() || !guard.mayAct();
+        if (!isWanted) {
+            guard.tenure.resumed(guard);
+        }
         return !isWanted;
     }
 
@@ -102,16 +101,17 @@ final class LeaseGate {
 
     /** Ends a turn, and arranges for the activation to resume if anything waits for it. */
     void afterTurn() {
-        hasJustResumed = false;
         guard.leave(cell.isRunning() ? pin() : Pin.NONE);
         if (stage != Stage.ACTIVE) {
             guard.validated(Tenure.NONE); // so that nothing enters after the last turn
             return;
         } else if (isWanted || !tasks.isEmpty() && !hasHandedOver()) {
             guard.request(() -> inTurn(this::resume));
+            return;
         } else if (!tasks.isEmpty()) {
             CellEffects.ifPresent(cell, ActorEffects::forgetFailures);
         }
+        guard.tenure.resumed(guard);
         if (!isWatching && isAwaited()) {
             isWatching = true;
             var scheduler = cell.environment().scheduler();
@@ -144,7 +144,9 @@ final class LeaseGate {
     private boolean isAwaited() {
         return hasCaller()
                 || UnfinishedWork.has(cell, Work.STASHED)
-                        && cell.ensureStash().elements().anyMatch(each -> !(each instanceof InboxItem));
+                        && cell.ensureStash()
+                                .elements()
+                                .anyMatch(each -> !(each instanceof Input input && input.endsWithInstance()));
     }
 
     private void watch() {
@@ -197,7 +199,6 @@ final class LeaseGate {
 
     /** Returns whether the state is current. If not, everything that this activation has derived from it ends. */
     private boolean revalidate(long tenure) {
-        hasJustResumed = true;
         if (tenure != guard.validIn() && !persistence.recovery().revalidate()) {
             stage = Stage.OUTDATED;
             CellEffects.close(cell, false);

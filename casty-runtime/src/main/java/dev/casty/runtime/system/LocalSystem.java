@@ -141,6 +141,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             var tenure = ReadModels.tenureOf(journal);
             if (tenure != null) {
                 tenure.listen(environment::tenureChanged);
+                environment.effects().setOtherReleases(tenure::otherReleases);
             }
             poller.start();
         }

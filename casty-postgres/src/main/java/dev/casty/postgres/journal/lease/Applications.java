@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Keeps another application out of tables that admit several processes. Each process lists its actor classes in the row
+ * Keeps another application out of tables that admit several processes. Each process lists its {@link Release} in the row
  * of the writer table that has its negated id. The check precedes the lease, because a writer that lacks the views makes
  * them incomplete, however briefly it runs.
  */
@@ -40,11 +40,11 @@ public final class Applications {
                 WriterLease.MIN_NODE_ID,
                 lease.toMillis());
         for (var other : running) {
-            if (!classes.isEmpty()
-                    && Collections.disjoint(encode(classes).lines().toList(), other.classes())) {
+            if (!classes.isEmpty() && Collections.disjoint(classes, other.classes())) {
                 throw new JournalException("the journal " + connection.tables().describe() + " belongs to another"
-                        + " application: " + other.name() + " has the actors " + other.classes() + ", and this process"
-                        + " has " + classes + ". Give each application its own schema or prefix");
+                        + " application: " + other.name() + " has the actors " + namesIn(other.classes())
+                        + ", and this process"
+                        + " has " + namesIn(classes) + ". Give each application its own schema or prefix");
             }
         }
     }
@@ -52,7 +52,10 @@ public final class Applications {
     /** Lists the classes of the process whose row has this id. */
     static void record(DatabaseConnection connection, long id, List<String> classes) throws SQLException {
         connection.update(REMOVE_ORPHANS, 1 - Instances.MAX_ID, -WriterLease.MIN_NODE_ID);
-        connection.update("INSERT INTO {writer} (id, name) VALUES (?, ?) ON CONFLICT DO NOTHING", -id, encode(classes));
+        connection.update(
+                "INSERT INTO {writer} (id, name) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                -id,
+                String.join("\n", classes));
     }
 
     static Release releaseOf(DatabaseConnection connection, long id) throws SQLException {
@@ -64,8 +67,7 @@ public final class Applications {
         connection.update("DELETE FROM {writer} WHERE id = ?", -id);
     }
 
-    /** Returns ASCII, which a database in any encoding can store. */
-    private static String encode(List<String> classes) {
-        return String.join("\n", classes).replaceAll("[^\\p{Print}\n]", "?");
+    private static List<String> namesIn(List<String> lines) {
+        return lines.stream().filter(Release.parse(lines)::has).toList();
     }
 }

@@ -87,7 +87,7 @@ public final class Duties implements OtherInstances {
     }
 
     @Override
-    public List<List<String>> releases() {
-        return others.stream().map(each -> each.release().lines()).toList();
+    public List<Release> releases() {
+        return others.stream().map(Member::release).toList();
     }
 }

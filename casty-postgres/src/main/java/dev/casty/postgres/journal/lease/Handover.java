@@ -44,6 +44,9 @@ public final class Handover {
     /** Gives the actors that have asked for the lease time to use it. */
     private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A process that is slow, as it is after its start, gets up to this long for that. */
+    private static final long MAX_RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** A turn that takes longer is announced to the next holder, which then leaves that actor alone. */
     private static final long MAX_TURN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -272,7 +275,8 @@ public final class Handover {
 
     private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
         var asker = roster.heirAmong(observeOthers(connection));
-        if (asker.isPresent() && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
+        long minNanos = tenure.hasResumingActors() ? MAX_RESUMPTION_NANOS : MIN_TENURE_NANOS;
+        if (asker.isPresent() && System.nanoTime() - phaseSince >= minNanos) {
             heir = asker.get().id();
             tenure.beginYield();
             enter(Phase.YIELDING);

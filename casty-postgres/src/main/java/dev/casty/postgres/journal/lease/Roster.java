@@ -13,9 +13,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,12 +27,16 @@ final class Roster {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
     private static final Duration MAX_QUIET_OVERLAP = Duration.ofMinutes(10);
 
+    /** How long an instance keeps its duties without a connection, as after a restart of the database. */
+    private static final long ABSENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final Instances instances;
     private final Tenure tenure;
     private final Set<Long> summoned = ConcurrentHashMap.newKeySet();
 
     private Map<Long, Long> ranks = Map.of();
     private @Nullable Duties duties;
+    private @Nullable Long absentSince;
     private volatile @Nullable Instant overlapSince;
 
     Roster(Instances instances, Tenure tenure) {
@@ -52,7 +58,7 @@ final class Roster {
         if (!others.isEmpty()) {
             latest.put(instances.id(), instances.rank());
         }
-        if (!latest.equals(ranks)) {
+        if (!awaitsReturn(connection, latest.keySet()) && !latest.equals(ranks)) {
             duties = others.isEmpty() ? null : assign(connection, others);
             ranks = latest;
             summoned.retainAll(ranks.keySet());
@@ -60,6 +66,21 @@ final class Roster {
             logOverlap(connection.tables().describe(), others);
         }
         return others;
+    }
+
+    /** Whether a known instance has recently disappeared without deleting its rows, and no other has joined. */
+    private boolean awaitsReturn(DatabaseConnection connection, Set<Long> present) throws SQLException {
+        for (long id : ranks.keySet()) {
+            if (id != instances.id()
+                    && !present.contains(id)
+                    && !Applications.releaseOf(connection, id).lines().isEmpty()) {
+                absentSince = Objects.requireNonNullElse(absentSince, System.nanoTime());
+                return System.nanoTime() - absentSince < ABSENCE_NANOS
+                        && ranks.keySet().containsAll(present);
+            }
+        }
+        absentSince = null;
+        return false;
     }
 
     private Duties assign(DatabaseConnection connection, List<Instance> others) throws SQLException {

@@ -4,7 +4,7 @@ import dev.casty.journal.Due;
 import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.runtime.durable.layout.Layout;
+import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.tenure.OtherInstances;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class DueQuery extends Query<Due> {
         for (var key : all.keys()) {
             if (!others.summonFor(
                     others.areSplit()
-                            ? Layout.classOf(
+                            ? StoredState.typeOf(
                                     key, BatchStateRead.one(connection, key).entries())
                             : "")) {
                 own.add(key);

@@ -5,6 +5,8 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
+import dev.casty.runtime.durable.layout.EntryConverter;
+import dev.casty.runtime.durable.layout.Layout;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.RawEdits;
@@ -87,6 +89,20 @@ public final class StoredState {
             state.add(each.next().payload());
         }
         return state.type;
+    }
+
+    /** Like {@link #typeOf(List)}, for the entries of a key in either layout. Returns an empty string if they are unreadable. */
+    public static String typeOf(String key, List<Entry> entries) {
+        try {
+            return typeOf(
+                    key.startsWith("/")
+                            ? entries
+                            : entries.stream()
+                                    .map(each -> EntryConverter.convert(each, Layout.STANDALONE))
+                                    .toList());
+        } catch (CodecException | IndexOutOfBoundsException unreadable) {
+            return ""; // the actor's activation reports it
+        }
     }
 
     /** Formats a stored class name as inspectors show it. */

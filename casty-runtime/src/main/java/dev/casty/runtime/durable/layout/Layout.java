@@ -1,10 +1,6 @@
 package dev.casty.runtime.durable.layout;
 
-import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
-import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.StableHash;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The keys and the framing of the states in a shared journal. Each mode uses the keys of its own layout as paths. */
@@ -29,15 +25,6 @@ public enum Layout {
     /** Returns the layout of an actor's key, or null for any other key. */
     static @Nullable Layout of(String key) {
         return STANDALONE.has(key) ? STANDALONE : CLUSTER.has(key) ? CLUSTER : null;
-    }
-
-    /** Returns the stable name of the class that a key's entries belong to, or an empty string if they don't tell. */
-    public static String classOf(String key, List<Entry> entries) {
-        try {
-            return StoredState.typeOf(CLUSTER.has(key) ? EntryConverter.convertAll(entries, STANDALONE) : entries);
-        } catch (CodecException | IndexOutOfBoundsException unreadable) {
-            return ""; // the actor's activation reports it
-        }
     }
 
     /** See {@link dev.casty.journal.SharedJournal#rangeOf}. */

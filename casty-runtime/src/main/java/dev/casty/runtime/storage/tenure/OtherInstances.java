@@ -1,5 +1,6 @@
 package dev.casty.runtime.storage.tenure;
 
+import dev.casty.runtime.actor.host.OtherRelease;
 import java.util.List;
 
 /** The other instances of the application that are running on the same journal. Thread-safe. */
@@ -14,6 +15,5 @@ public interface OtherInstances {
     /** Has the lease passed to the instance that is in charge of a class, because work is waiting for it. Returns false if that is this one. */
     boolean summonFor(String actorClass);
 
-    /** Returns the lines with which each of them has announced its release. */
-    List<List<String>> releases();
+    List<? extends OtherRelease> releases();
 }

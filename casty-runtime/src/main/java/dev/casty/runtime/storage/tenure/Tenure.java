@@ -1,6 +1,8 @@
 package dev.casty.runtime.storage.tenure;
 
+import dev.casty.runtime.actor.host.OtherRelease;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,10 @@ public final class Tenure {
     private final Map<Object, Pinned> pinned = new ConcurrentHashMap<>();
     private final Map<Object, Waiter> waiters = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> endWatchers = new ConcurrentHashMap<>();
+
+    /** The actors that were waiting when this tenure began, and have yet to use it. */
+    private final Set<Object> resuming = ConcurrentHashMap.newKeySet();
+
     private volatile Set<Integer> excluded = Set.of();
     private volatile Set<Integer> busyElsewhere = Set.of();
     private volatile long current = NONE;
@@ -91,6 +97,11 @@ public final class Tenure {
     /** Returns null if no other process is running on the journal. */
     public @Nullable OtherInstances others() {
         return others;
+    }
+
+    public List<? extends OtherRelease> otherReleases() {
+        var known = others;
+        return known == null ? List.of() : known.releases();
     }
 
     /** Whether another instance does the background work of the class with this stable name. */
@@ -157,6 +168,11 @@ public final class Tenure {
         }
     }
 
+    /** Notes that an actor has got the turn for which it has asked. */
+    public void resumed(Object key) {
+        resuming.remove(key);
+    }
+
     /** Runs a short task once, when the tenure with this number is over. */
     public void whenOver(long number, Object key, Runnable task) {
         endWatchers.put(key, task);
@@ -173,6 +189,7 @@ public final class Tenure {
 
     /** Drops an actor's tasks for {@link #request} and {@link #whenOver}. */
     public void forget(Object key) {
+        resuming.remove(key);
         waiters.remove(key);
         endWatchers.remove(key);
     }
@@ -195,6 +212,11 @@ public final class Tenure {
         waiters.forEach(this::wakeIfAdmitted);
     }
 
+    /** Whether an actor that has asked for this tenure has yet to use it. */
+    public boolean hasResumingActors() {
+        return !resuming.isEmpty();
+    }
+
     public boolean isWanted() {
         return !waiters.isEmpty();
     }
@@ -215,6 +237,12 @@ public final class Tenure {
     /** Begins a tenure, or resumes the last one if no other process has written since. */
     public void begin(boolean othersHaveWritten) {
         last += othersHaveWritten || last == NONE ? 1 : 0;
+        resuming.clear();
+        waiters.forEach((key, waiter) -> {
+            if (!isExcluded(key, waiter.path())) {
+                resuming.add(key);
+            }
+        });
         current = last;
         isYielding = false;
         waiters.forEach(this::wakeIfAdmitted);

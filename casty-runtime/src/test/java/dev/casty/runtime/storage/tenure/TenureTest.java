@@ -2,6 +2,7 @@ package dev.casty.runtime.storage.tenure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,5 +58,20 @@ class TenureTest {
 
         assertThat(wakeUps).hasValue(2);
         assertThat(tenure.isWanted()).isFalse();
+    }
+
+    @Test
+    void aTenureWaitsOnlyForTheActorsThatCanUseIt() {
+        tenure.end();
+        guard.request(wakeUps::incrementAndGet);
+        new TenureGuard(tenure, "/busy").request(wakeUps::incrementAndGet);
+        tenure.exclude(Set.of("/busy".hashCode()), Set.of());
+
+        tenure.begin(true);
+        assertThat(tenure.hasResumingActors()).isTrue();
+
+        tenure.resumed(guard);
+        assertThat(tenure.hasResumingActors()).isFalse();
+        assertThat(wakeUps).hasValue(1);
     }
 }
