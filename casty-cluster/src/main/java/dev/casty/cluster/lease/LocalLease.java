@@ -158,7 +158,9 @@ public final class LocalLease {
         lease = renewed;
         version = newVersion;
         validUntil = sent + leaseNanos;
-        schedule(leaseNanos / RENEWALS_PER_LEASE, () -> write(version, lease.renewed()));
+        // Like the validity, the interval counts from the send. A slow renewal must not delay the next one as well.
+        long renewAt = sent + leaseNanos / RENEWALS_PER_LEASE;
+        schedule(Math.max(0, renewAt - loop.nanoTime()), () -> write(version, lease.renewed()));
         schedule(Math.max(0, validUntil - loop.nanoTime()), this::check);
         if (!held) {
             held = true;

@@ -47,6 +47,7 @@ class LocalLeaseTest {
         private final Map<String, Register> registers = new HashMap<>();
         private SplittableRandom random = new SplittableRandom(1);
         private long delay = 1_000_000;
+        private long minResponseDelay;
         private double lost;
 
         @Override
@@ -72,7 +73,7 @@ class LocalLeaseTest {
             long there = 1 + random.nextLong(delay);
             agenda.after(there, () -> {
                 var register = done ? operation.get() : null;
-                agenda.after(unavailable ? LEASE : random.nextLong(delay), () -> {
+                agenda.after(unavailable ? LEASE : minResponseDelay + random.nextLong(delay), () -> {
                     if (unavailable) {
                         result.completeExceptionally(new AuthorityUnavailableException("away"));
                     } else {
@@ -99,6 +100,14 @@ class LocalLeaseTest {
         assertThat(localLease.isHeld()).isTrue();
         assertThat(localLease.term()).isEqualTo(1);
         assertThat(authority.lease().renewals()).isGreaterThan(60);
+        assertThat(events).containsExactly("begun");
+    }
+
+    @Test
+    void theLeaseIsKeptWhileRenewalsTakeLessThanHalfOfIt() {
+        authority.minResponseDelay = LEASE * 45 / 100;
+        localLease.acquire();
+        advance(20 * LEASE);
         assertThat(events).containsExactly("begun");
     }
 
