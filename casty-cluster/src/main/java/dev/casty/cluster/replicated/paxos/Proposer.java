@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * register run one at a time.
  */
 public final class Proposer implements Authority {
-    /** The average time after which an undecided round is retried. */
-    private static final long RETRY_NANOS = 250_000_000;
     /**
      * The initial upper bound of the random backoff after being preempted. It doubles with each attempt, so that even a
      * hundred dueling proposers make progress.
@@ -56,6 +54,7 @@ public final class Proposer implements Authority {
     private final Effects effects;
     private final Predicate<String> isBulk;
     private final RoundLimiter limiter;
+    private final RetryInterval retryInterval;
     private final Map<String, Deque<Operation>> waiting = new HashMap<>();
     /** This proposer's last decision for each register, oldest first. */
     private final LinkedHashMap<String, Decision> decided = new LinkedHashMap<>();
@@ -84,6 +83,7 @@ public final class Proposer implements Authority {
         private boolean tryQuorumRead;
 
         private int attempts;
+        private long attemptStartNanos;
         /** The attempts that ended without a decision or a competing proposer. */
         private int timeouts;
         /** How often the retry interval is doubled, because voters have responded to rounds that were given up. */
@@ -165,6 +165,7 @@ public final class Proposer implements Authority {
         this.timeoutNanos = timeoutNanos;
         this.effects = effects;
         limiter = new RoundLimiter(loop, timeoutNanos);
+        retryInterval = new RetryInterval(timeoutNanos);
     }
 
     /** Returns the latest voter configuration that this node knows. */
@@ -258,7 +259,8 @@ public final class Proposer implements Authority {
             operation.round = tryQuorumRead ? null : new PaxosRound(ballot, config.majority());
             send(tryQuorumRead ? new ReadValue(operation.name, ballot) : new Prepare(operation.name, ballot));
         }
-        scheduleRetry(operation, (RETRY_NANOS / 2 + random.nextLong(RETRY_NANOS)) << operation.slowdown);
+        operation.attemptStartNanos = loop.nanoTime();
+        scheduleRetry(operation, retryInterval.nextNanos(operation.slowdown, random));
     }
 
     private boolean isExpired(Operation operation) {
@@ -384,6 +386,7 @@ public final class Proposer implements Authority {
     }
 
     private void complete(Operation operation, Register register) {
+        retryInterval.onDecided(loop.nanoTime() - operation.attemptStartNanos);
         dequeue(operation);
         operation.done.complete(register);
     }
