@@ -21,6 +21,8 @@ final class JoinWait {
     private final ClusterNode node;
     private final ClusterConfig config;
     private final SeedStatus seeds;
+    /** The time of the next DNS lookup, counted from the start of the wait. */
+    private long nextLookupNanos;
 
     JoinWait(ClusterNode node, ClusterConfig config) {
         this.node = node;
@@ -52,7 +54,7 @@ final class JoinWait {
         long startNanos = local.nanoTime();
         while (!node.hasJoined()) {
             long waited = local.nanoTime() - startNanos;
-            if (isFirst(waited)) {
+            if (isFirst(waited) || isFirstToReturn(waited)) {
                 LOG.info(
                         "{} is the first node of its cluster, and runs alone until others join ({})", node.id(), seeds);
                 return;
@@ -68,6 +70,22 @@ final class JoinWait {
             }
             local.park(POLL_NANOS);
         }
+    }
+
+    /**
+     * Returns whether the whole cluster has stopped and no other node exists yet. Waiting would then only prolong the
+     * outage, because a StatefulSet creates its next pod when this one is ready.
+     */
+    private boolean isFirstToReturn(long waited) {
+        if (waited < nextLookupNanos || !seeds.isFirstOfThoseKnown()) {
+            return false;
+        }
+        nextLookupNanos = waited + config.protocolPeriod().toNanos();
+        return node.mode().hasFounders()
+                && node.replicas().remembersOnlyFounders()
+                && config.seeds().containsAll(config.founders())
+                && seeds.isAloneInDomain(node.wiring().transport::isLocal)
+                && node.members().size() == 1;
     }
 
     private boolean isFirst(long waited) {

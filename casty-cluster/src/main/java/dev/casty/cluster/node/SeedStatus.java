@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * connections are refused: DNS may learn about a new host late, and silence proves nothing. Thread-safe.
  */
 final class SeedStatus {
+    private final NodeAddress self;
     private final List<NodeAddress> others;
     private final boolean isListed;
     private final Predicate<NodeAddress> isStale;
@@ -32,6 +33,7 @@ final class SeedStatus {
      * @param isStale whether an address is a leftover in the address book, as those of the original are in a copy
      */
     SeedStatus(NodeAddress self, List<NodeAddress> seeds, Predicate<NodeAddress> isStale) {
+        this.self = self;
         this.isStale = isStale;
         others = seeds.stream().filter(each -> !each.equals(self)).distinct().toList();
         isListed = seeds.contains(self);
@@ -59,6 +61,22 @@ final class SeedStatus {
      */
     boolean isFirstOfThoseKnown() {
         return isSeed() && allFailuresMatch(kind -> kind.compareTo(Kind.UNKNOWN_HOST) <= 0);
+    }
+
+    /**
+     * Returns whether DNS confirms that no other seed exists: their names are unknown, and the domain that all seeds
+     * share resolves to this node alone, as the headless service of a StatefulSet does for its first pod. Unknown names
+     * alone prove nothing, because DNS may be down or lagging.
+     *
+     * @param isLocal whether an address resolves to this node and no other; it may block
+     */
+    boolean isAloneInDomain(Predicate<NodeAddress> isLocal) {
+        var domain = self.host().substring(self.host().indexOf('.') + 1);
+        return isListed
+                && !domain.isEmpty()
+                && others.stream().allMatch(each -> each.host().endsWith("." + domain))
+                && allFailuresMatch(kind -> kind == Kind.UNKNOWN_HOST)
+                && isLocal.test(new NodeAddress(domain, self.port()));
     }
 
     /** Returns whether this node is a seed and no other seed has rejected it. Silent seeds are assumed to be down. */

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 
 /** The storage IDs across which the cluster distributes its shards, as recorded in a register. */
 public record StorageRoster(SortedSet<Long> stores) {
-    static final String REGISTER = "stores";
+    public static final String REGISTER = "stores";
 
-    static StorageRoster of(Register register) {
+    public static StorageRoster of(Register register) {
         var stores = new TreeSet<Long>();
         var in = Unpooled.wrappedBuffer(register.value());
         while (in.isReadable()) {

@@ -298,6 +298,11 @@ public final class ReplicatedStorage implements ShardStorage {
         return embeddedAuthority.unavailableReason();
     }
 
+    /** See {@link EmbeddedAuthority#remembersOnlyFounders}. */
+    public boolean remembersOnlyFounders() {
+        return embeddedAuthority.remembersOnlyFounders();
+    }
+
     /** Returns the current or last addresses of the founders, or an empty list before they have met. */
     public List<String> founders() {
         var storages = services.storages();

@@ -37,6 +37,34 @@ class SeedStatusTest {
     }
 
     @Test
+    void aSeedIsAloneInItsDomainOnlyIfDnsConfirmsIt() {
+        var service = new NodeAddress("shop.svc", 7100);
+        var search = firstPod("shop-1.shop.svc", Kind.UNKNOWN_HOST);
+        assertThat(search.isAloneInDomain(service::equals)).isTrue();
+        assertThat(search.isAloneInDomain(any -> false)).isFalse();
+    }
+
+    @Test
+    void aSeedIsNotAloneInItsDomainIfAnotherSeedHasAnAddress() {
+        assertThat(List.of(Kind.NOT_LISTENING, Kind.NO_RESPONSE, Kind.REFUSED))
+                .noneMatch(each -> firstPod("shop-1.shop.svc", each).isAloneInDomain(any -> true));
+    }
+
+    @Test
+    void aDomainProvesNothingAboutSeedsOutsideIt() {
+        assertThat(List.of(firstPod("shop-1.other.svc", Kind.UNKNOWN_HOST), seed(Kind.UNKNOWN_HOST, Kind.UNKNOWN_HOST)))
+                .noneMatch(each -> each.isAloneInDomain(any -> true));
+    }
+
+    private static SeedStatus firstPod(String otherHost, Kind failure) {
+        var self = new NodeAddress("shop-0.shop.svc", 7100);
+        var other = new NodeAddress(otherHost, 7100);
+        var search = new SeedStatus(self, List.of(self, other));
+        search.onConnectFailure(other, new ConnectFailure(failure, "other"));
+        return search;
+    }
+
+    @Test
     void aRejectedNodeIsNotTheFirst() {
         assertThat(seed(Kind.NOT_LISTENING, Kind.REFUSED).isFirst()).isFalse();
         assertThat(seed(Kind.NOT_LISTENING, Kind.REFUSED).mayBeFirst()).isFalse();

@@ -4,6 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.ShardAssignment;
+import dev.casty.cluster.ownership.StorageRoster;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
 import dev.casty.cluster.replicated.paxos.Acceptor;
 import dev.casty.cluster.replicated.paxos.BootstrapMessage;
@@ -59,6 +60,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     private final Peer self;
     private final long storageId;
     private final boolean hasJournal;
+    private final boolean remembersOnlyFounders;
     private final PeerStorages storages;
     private final Transport transport;
     private final Loop loop;
@@ -99,7 +101,19 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
         loop = transport.loop();
         acceptor = Acceptor.open(journal, loop);
         voterConfigs = VoterConfigStore.open(journal, loop);
-        transport.identity().setBootstrapId(VoterConfigStore.readNewest(journal).bootstrapId());
+        var voters = VoterConfigStore.readNewest(journal);
+        transport.identity().setBootstrapId(voters.bootstrapId());
+        var roster = StorageRoster.of(Acceptor.highestAccepted(List.of(journal::read), StorageRoster.REGISTER));
+        remembersOnlyFounders =
+                voters.voters().contains(storageId) && voters.initialVoters().containsAll(roster.stores());
+    }
+
+    /**
+     * Returns whether this node's previous run ended with no node on the roster except initial founders. Only a voter
+     * stores the roster, so this is false for any other node, and for a new journal. Thread-safe.
+     */
+    public boolean remembersOnlyFounders() {
+        return remembersOnlyFounders;
     }
 
     @Override
