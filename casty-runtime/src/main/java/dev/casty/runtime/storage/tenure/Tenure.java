@@ -33,7 +33,7 @@ public final class Tenure {
     private final Map<Object, Waiter> waiters = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> endWatchers = new ConcurrentHashMap<>();
 
-    /** The actors that were waiting when this tenure began, and have yet to use it. */
+    /** The actors that have waited for this tenure, and have yet to use it. */
     private final Set<Object> resuming = ConcurrentHashMap.newKeySet();
 
     private volatile Set<Integer> excluded = Set.of();
@@ -209,7 +209,7 @@ public final class Tenure {
     /** Sets the {@link System#nanoTime} before which no other process can take the lease. */
     public void extendUntil(long nanos) {
         expiryNanos = nanos;
-        waiters.forEach(this::wakeIfAdmitted);
+        wakeAdmitted();
     }
 
     /** Whether an actor that has asked for this tenure has yet to use it. */
@@ -234,18 +234,22 @@ public final class Tenure {
         excluded = actors;
     }
 
+    private void wakeAdmitted() {
+        waiters.forEach((key, waiter) -> {
+            if (admission(key, waiter.path()) != NONE) {
+                resuming.add(key);
+            }
+            wakeIfAdmitted(key, waiter);
+        });
+    }
+
     /** Begins a tenure, or resumes the last one if no other process has written since. */
     public void begin(boolean othersHaveWritten) {
         last += othersHaveWritten || last == NONE ? 1 : 0;
         resuming.clear();
-        waiters.forEach((key, waiter) -> {
-            if (!isExcluded(key, waiter.path())) {
-                resuming.add(key);
-            }
-        });
         current = last;
         isYielding = false;
-        waiters.forEach(this::wakeIfAdmitted);
+        wakeAdmitted();
         listener.accept(Change.BEGUN);
     }
 
@@ -287,6 +291,6 @@ public final class Tenure {
     public void close() {
         isClosed = true;
         end();
-        waiters.forEach(this::wakeIfAdmitted);
+        wakeAdmitted();
     }
 }
