@@ -49,9 +49,10 @@ public final class PgBouncer implements AutoCloseable {
     }
 
     private String configuration(int serverPort) {
+        var user = url.contains("user=") ? url.replaceFirst(".*[?&]user=([^&]*).*", "$1") : "casty";
         return """
             [databases]
-            * = host=127.0.0.1 port=%d user=casty
+            * = host=127.0.0.1 port=%d user=%s
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = %d
@@ -63,7 +64,7 @@ public final class PgBouncer implements AutoCloseable {
             server_round_robin = 1
             server_login_retry = 1
             ignore_startup_parameters = extra_float_digits
-            """.formatted(serverPort, port, SERVER_CONNECTIONS);
+            """.formatted(serverPort, user, port, SERVER_CONNECTIONS);
     }
 
     /** Skips the test if PgBouncer is not installed. */

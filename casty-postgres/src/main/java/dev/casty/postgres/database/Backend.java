@@ -43,6 +43,21 @@ public record Backend(int tag, int pid, String started) {
         SELECT count(pg_terminate_backend(pid)) FROM victim
         """.formatted(LOCK_CLASS, STALL_LIMIT);
 
+    /**
+     * A backend belongs to the user who logged in, so after {@code SET ROLE} a session can neither inspect nor terminate
+     * its own. This returns to that user for one transaction, unless only the role may terminate those of other users.
+     */
+    private static final String USE_LOGIN_ROLE = """
+        SELECT set_config('role', 'none', true)
+        WHERE pg_has_role(session_user, 'pg_signal_backend', 'USAGE') OR NOT pg_has_role('pg_signal_backend', 'USAGE')
+        """;
+
+    /** Reads the session's own process as the login user, because the start time is hidden from another role. */
+    static final String IDENTIFY = """
+        SELECT pid, coalesce(backend_start::text, 'epoch')
+        FROM pg_stat_get_activity((SELECT pg_backend_pid() FROM set_config('role', 'none', true)))
+        """;
+
     private static final int MAX_POLLS = 100;
     private static final long POLL_MILLIS = 10;
 
@@ -56,8 +71,12 @@ public record Backend(int tag, int pid, String started) {
         var pids = backends.stream().mapToInt(Backend::pid).toArray();
         var starts = backends.stream().map(Backend::started).toArray(String[]::new);
         var tags = backends.stream().mapToInt(Backend::tag).toArray();
+        DatabaseConnection.Work<Long> signal = () -> {
+            connection.execute(USE_LOGIN_ROLE);
+            return connection.queryLong(TERMINATE, pids, starts, tags);
+        };
         try {
-            for (int i = 0; i < MAX_POLLS && connection.queryLong(TERMINATE, pids, starts, tags) > 0; i++) {
+            for (int i = 0; i < MAX_POLLS && connection.inTransaction(signal) > 0; i++) {
                 RetryDelays.sleep(POLL_MILLIS);
             }
         } catch (SQLException e) {

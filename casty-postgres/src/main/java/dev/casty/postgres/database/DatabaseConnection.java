@@ -88,16 +88,14 @@ public final class DatabaseConnection implements ConnectionHolder {
         connection.setAutoCommit(true);
         forcesBinary = forceBinary(false);
         try (var statement = connection.createStatement();
-                var row = statement.executeQuery(
-                        "SELECT pid, backend_start::text FROM pg_stat_get_activity(pg_backend_pid())")) {
+                var row = statement.executeQuery(Backend.IDENTIFY)) {
             row.next();
             var driver = Poolers.driverOf(connection);
             if (driver != null && Poolers.isPooled(driver, row.getInt(1))) {
                 cachesPlans = Poolers.allowsNamedStatements(driver);
                 return backend;
             }
-            // The start time is hidden from a session that has switched to another role.
-            return new Backend(backend.tag(), row.getInt(1), row.getString(2) == null ? "epoch" : row.getString(2));
+            return new Backend(backend.tag(), row.getInt(1), row.getString(2));
         }
     }
 
