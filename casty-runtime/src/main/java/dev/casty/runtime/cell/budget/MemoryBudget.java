@@ -6,6 +6,7 @@ import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
  * therefore never stops: without room, states are loaded one at a time, or at worst one per tick. An {@linkplain
  * Resident#isUrgent urgent} activation skips the queue.
  *
+ * <p>The estimates can be far too low, so a {@link Backstop} lowers the limit while the heap is nearly full.
+ *
  * <p>Thread-safe. The lock is taken when an actor comes, goes or changes its size noticeably, and not for a message.
  */
 public final class MemoryBudget {
@@ -42,6 +45,7 @@ public final class MemoryBudget {
             Measure.level("casty.memory.waiting", "actors", "Activations that wait for room in the memory budget.");
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long HEAP_WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long a chosen actor may take to finish its work before it counts as pinned. */
     private static final long MAX_LEAVING_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -58,18 +62,26 @@ public final class MemoryBudget {
     private final Segment leaving = new Segment();
     private final PinnedActors pinned = new PinnedActors();
     private final SparedActors spared = new SparedActors();
+    private final Backstop backstop;
 
     private volatile HeapShare share;
     private volatile long usedBytes;
     private volatile boolean isTickDue;
     private boolean isExpiryDue;
+    private boolean isHeapWatchDue;
     private boolean isClosed;
     private long evictions;
 
-    @SuppressWarnings("this-escape") // other members only read usedBytes while it is zero
+    @SuppressWarnings("this-escape")
     public MemoryBudget(Platform platform, HeapShare share) {
+        this(platform, share, HeapGauge.ofJvm());
+    }
+
+    @SuppressWarnings("this-escape") // other members only read usedBytes while it is zero
+    MemoryBudget(Platform platform, HeapShare share, HeapGauge gauge) {
         this.platform = platform;
         this.share = share;
+        backstop = new Backstop(gauge, platform.clock());
         share.join(this);
     }
 
@@ -82,7 +94,12 @@ public final class MemoryBudget {
     }
 
     public long limitBytes() {
-        return share.limitOf(this);
+        return Math.min(share.limitOf(this), backstop.ceilingBytes());
+    }
+
+    /** The application notices the eviction of a spared actor, so the backstop leaves them a quarter of their room. */
+    private long sparedLimitBytes() {
+        return Math.max(limitBytes(), share.limitOf(this) / 4);
     }
 
     long usedBytes() {
@@ -164,11 +181,12 @@ public final class MemoryBudget {
     private void change(Runnable change, List<Runnable> calls) {
         synchronized (this) {
             change.run();
+            watchHeap(calls);
             long limit = limitBytes();
             long room = Math.max(limit - pinned.bytes() - spared.bytes(), limit / 4);
             admitWhatFits(room, calls);
             boolean isDone = evictExcess(room, calls);
-            isDone &= evictSpared(limit, calls);
+            isDone &= evictSpared(sparedLimitBytes(), calls);
             usedBytes = unpinnedBytes() + pinned.bytes() + spared.bytes();
             pinned.fillBudget(pinned.bytes() > limit - limit / 4, platform.clock());
             if (!isDone || activations.first() != null) {
@@ -178,6 +196,23 @@ public final class MemoryBudget {
         }
         calls.forEach(Runnable::run);
         share.reclaimFor(this);
+    }
+
+    /** The timer lets idle actors give way to the application's data, and ends a shortage without any activity. */
+    private void watchHeap(List<Runnable> calls) {
+        if (!platform.isProduction() || isClosed || share.limitOf(this) == Long.MAX_VALUE) {
+            return; // A simulation must not depend on the real heap.
+        }
+        backstop.check(usedBytes, calls);
+        if (!isHeapWatchDue) {
+            isHeapWatchDue = true;
+            schedule(HEAP_WATCH_NANOS, () -> change(this::relaxBackstop));
+        }
+    }
+
+    private void relaxBackstop() {
+        isHeapWatchDue = false;
+        backstop.relax(share.limitOf(this));
     }
 
     private long unpinnedBytes() {
@@ -299,8 +334,8 @@ public final class MemoryBudget {
     }
 
     public synchronized List<Health.Reason> health() {
-        long limit = limitBytes();
-        return Stream.concat(pinned.health(limit).stream(), spared.health(limit).stream())
+        return Stream.of(backstop.health(), pinned.health(limitBytes()), spared.health(sparedLimitBytes()))
+                .flatMap(Optional::stream)
                 .toList();
     }
 }

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HeapShareTest {
-    private static final int ACTOR_BYTES = 1_000;
+    private static final int ACTOR_BYTES = ObedientResident.BYTES;
     private static final int SHARED_BYTES = 96 * ACTOR_BYTES;
 
     private final List<Runnable> timers = new ArrayList<>();
     private final Platform platform = new Platform(
             () -> 0, new ManualScheduler(), new WorkerPool("unused", 1), Runnable::run, new SplittableRandom(1));
     private final HeapShare share = new HeapShare(SHARED_BYTES);
-    private final MemoryBudget first = new MemoryBudget(platform, share);
-    private final MemoryBudget second = new MemoryBudget(platform, share);
+    private final MemoryBudget first = new MemoryBudget(platform, share, () -> null);
+    private final MemoryBudget second = new MemoryBudget(platform, share, () -> null);
 
     @AfterEach
     void stopWorkers() {
@@ -59,45 +59,6 @@ class HeapShareTest {
     private static void activate(MemoryBudget budget, int count) {
         for (int each = 0; each < count; each++) {
             budget.admit(new ObedientResident(budget));
-        }
-    }
-
-    /** Loads and leaves at once. */
-    private static final class ObedientResident extends Resident {
-        private final MemoryBudget budget;
-
-        ObedientResident(MemoryBudget budget) {
-            this.budget = budget;
-        }
-
-        @Override
-        protected Class<?> actorClass() {
-            return Object.class;
-        }
-
-        @Override
-        protected long lastUseNanos(long otherwise) {
-            return otherwise;
-        }
-
-        @Override
-        protected boolean isUrgent(long waitedNanos) {
-            return false;
-        }
-
-        @Override
-        protected boolean isEnding() {
-            return false;
-        }
-
-        @Override
-        protected void load() {
-            budget.resize(this, ACTOR_BYTES);
-        }
-
-        @Override
-        protected void evict(boolean isLastResort) {
-            budget.remove(this, true);
         }
     }
 
