@@ -16,7 +16,7 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.dispatch.Completions;
 import dev.casty.saga.GetResult;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -124,23 +124,16 @@ final class Replier {
         }
         var ask = cell.currentAsk();
         boolean isStored = ask == null && cell.input().way().isRetried();
-        if (isStored) {
-            throwIfFailed(cell, stage, message);
-        } else if (Policy.of(cell.type()).rollsBackEveryRefusal()) {
-            // After any other failure, a callback on another thread may have compensated the handler's change.
-            var failure = directFailureOf(stage);
-            if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
-                return;
-            }
+        var failure = failureOf(stage);
+        if (failure != null && rollsBack(cell, failure, isStored)) {
+            return;
         }
         cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
         if (cell.hasDurableState() && cell.turn().hasChanges()) {
             reportIfFails(cell, stage, Descriptions.name(message));
         }
         cell.input().runsUntil(stage);
-        if (isStored) {
-            return;
-        } else if (ask != null) {
+        if (ask != null) {
             defer(cell, ask);
         }
         stage.whenComplete((reply, later) -> {
@@ -167,31 +160,32 @@ final class Replier {
         });
     }
 
-    /** Returns null unless the stage has already failed, and not because of a stage that it depends on. */
-    private static @Nullable Throwable directFailureOf(CompletionStage<?> stage) {
+    /** Returns null unless the stage has already failed. Not every stage can be asked for its state. */
+    private static @Nullable Throwable failureOf(CompletionStage<?> stage) {
         var found = new AtomicReference<@Nullable Throwable>();
         stage.whenComplete((reply, failure) -> found.set(failure));
-        var failure = found.get();
-        return failure instanceof CompletionException ? null : failure;
+        return found.get();
     }
 
     /**
-     * In a durable actor, a stage that has already failed fails the handler of an effect. A later failure can only be
-     * reported: the handler's change is committed by then, and a retry would apply it twice.
+     * Ends a handler whose stage has already failed, or returns false if it is committed nonetheless. A later failure can
+     * only be reported: the handler's change is committed by then, and a retry would apply it twice.
      */
-    private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
-        var early = new CompletableFuture<@Nullable Void>();
-        stage.whenComplete((result, failure) -> {
-            if (failure != null && !early.completeExceptionally(Completions.unwrap(failure))) {
-                stageFailed(cell, null, message, Completions.unwrap(failure));
+    private static boolean rollsBack(Cell cell, Throwable failure, boolean isStored) {
+        var cause = Completions.unwrap(failure);
+        if (Policy.of(cell.type()).rollsBackFailedStages() && cell.hasDurableState()) {
+            if (!isRefusal(cell, cause) || !refusesAtEnd(cell, cause)) {
+                cell.turn().failAtEnd(cause);
             }
-        });
-        early.complete(null);
-        try {
-            early.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause && isRefusal(cell, cause) ? cause : e;
+            return true;
+        } else if (isStored) {
+            throw cause instanceof RuntimeException thrown
+                            && (isRefusal(cell, cause) || cause instanceof CancellationException)
+                    ? thrown
+                    : new CompletionException(cause);
         }
+        // A chain of stages may have compensated the handler's change on another thread.
+        return !(failure instanceof CompletionException) && isRefusal(cell, failure) && refusesAtEnd(cell, failure);
     }
 
     /** A failed stage fails the ask rather than the actor. Without an ask, it is reported as an event. */

@@ -44,8 +44,9 @@ final class Intents implements DeferredEffect {
     @Nullable
     OnceAsks onceAsks;
 
-    /** Whether the turn has failed only because its message was read-only. */
-    boolean isRejected;
+    /** A failure that needs no restart: that of the returned stage, or the rejected change of a read-only message. */
+    @Nullable
+    Throwable failure;
 
     /** Null unless the turn has pushed or popped a behavior. */
     @Nullable

@@ -111,7 +111,7 @@ public final class Turn {
             prepareIfMarked();
             effects().begin();
         }
-        var ending = withRefusal(actor.invoke(input));
+        var ending = asIntended(actor.invoke(input));
         try {
             ending = isHeld ? ending : checked(input, ending);
             end(input, ending);
@@ -133,9 +133,12 @@ public final class Turn {
         return ending;
     }
 
-    private Ending withRefusal(Ending ending) {
+    private Ending asIntended(Ending ending) {
         var cause = collected().refusal;
-        if (cause == null || !(ending instanceof Ending.Returned)) {
+        var failure = collected().failure;
+        if (failure != null && cause == null) {
+            return new Ending.Failed(failure);
+        } else if (cause == null || !(ending instanceof Ending.Returned)) {
             return ending;
         } else if (ending instanceof Ending.Stashed) {
             var text = actor.path() + " must not both stash and refuse " + currentName();
@@ -183,7 +186,7 @@ public final class Turn {
                 && !isInTransaction()
                 && persistence.canRestoreFields()
                 && !collected().isIrreversible
-                && (collected().isRejected || actor.skipsRestart(input.effectId()));
+                && (collected().failure != null || actor.skipsRestart(input.effectId()));
     }
 
     /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */
@@ -322,6 +325,11 @@ public final class Turn {
         intents().refusal = cause;
     }
 
+    /** Makes the running handler fail when it returns, which rolls it back without a restart. */
+    public void failAtEnd(Throwable cause) {
+        intents().failure = cause;
+    }
+
     /** Deletes the state and stops the actor if the turn succeeds. */
     public void deleteAtEnd() {
         intents().deletes = true;
@@ -408,7 +416,7 @@ public final class Turn {
             return null;
         }
         var rejection = ReadOnlyRule.changed(actor, mark, actor.path() + " with " + currentName());
-        intents().isRejected = rejection != null;
+        intents().failure = rejection;
         return rejection;
     }
 

@@ -23,6 +23,14 @@ public enum Policy {
         return this == V3;
     }
 
+    /**
+     * Whether a handler that returns a failed stage is rolled back in place, however its message has arrived. Otherwise
+     * it is committed after a send or an ask, and fails its actor after any other message.
+     */
+    public boolean rollsBackFailedStages() {
+        return this == V3;
+    }
+
     /** Whether a refusal without an exception, such as {@code ctx.refuse}, rolls its handler back too. */
     public boolean rollsBackEveryRefusal() {
         return this != V1;
