@@ -539,6 +539,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         tellSystem(SystemMessage.Stop.INSTANCE);
         // Set last: a thread that sees the flag may add a successor, which must follow the Stop.
         STOP_REQUESTED.setRelease(this, true);
+        environment().host().stopping(this);
     }
 
     @Override
