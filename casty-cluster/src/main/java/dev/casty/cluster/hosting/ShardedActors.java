@@ -145,7 +145,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
     /** Retires an actor that was reactivated from its stored spec, unless it can serve a spawn with this one. */
     void offerSpawn(Resident resident, EncodedSpec requested) {
         if (!factory.adopt(resident.cell(), requested)) {
-            resident.cell().retire(resident.target());
+            resident.target().replace(resident.cell());
         }
     }
 

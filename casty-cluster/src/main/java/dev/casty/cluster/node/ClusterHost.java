@@ -105,6 +105,14 @@ record ClusterHost(
         }
     }
 
+    /** Spawns on other nodes must reach the owner again. A keyed actor needs none, and the directory covers the rest. */
+    @Override
+    public void stopping(HostedActor cell) {
+        if (!wiring.isClosing() && ActorPaths.isClustered(cell) && !cell.isKeyed() && ShardedName.isKey(cell.path())) {
+            wiring.targets.announceStop(ActorPaths.nameOf(cell));
+        }
+    }
+
     @Override
     public void stopped(HostedActor cell) {
         if (wiring.isClosing() || !ActorPaths.isClustered(cell)) {
@@ -113,6 +121,9 @@ record ClusterHost(
         boolean isSharded = ShardedName.isKey(cell.path());
         if (wiring.isLeaving() && !isSharded) {
             return;
+        }
+        if (!cell.hasPassivated() && !cell.hasMoved()) {
+            stopping(cell); // Supervision stops an actor without a request.
         }
         boolean leavesState = !isSharded && cell.leavesState();
         wiring.loop.execute(() -> {

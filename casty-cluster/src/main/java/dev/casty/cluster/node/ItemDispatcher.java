@@ -14,12 +14,16 @@ import dev.casty.cluster.messaging.InboundReplies;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.routing.DistributedDeadlockDetector;
+import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.PendingSpawns;
 import dev.casty.cluster.routing.RemoteWatches;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /** Dispatches each message from another node to the component that handles its kind. Runs on the event loop. */
 record ItemDispatcher(
@@ -106,8 +110,18 @@ record ItemDispatcher(
         long watchId = readVarint(item);
         var address = ActorAddress.read(item);
         var watcher = item.isReadable() ? Primitives.readString(item, ActorAddress.MAX_NAME_BYTES) : "";
-        var target =
-                address instanceof ActorAddress.Named named ? sharding.actors().watchedTarget(named.name()) : null;
-        watches.onWatch(from, watchId, watcher, actors.findWatched(address), target, hasMoved);
+        watches.expect(from, watchId);
+        Runnable place = () ->
+                watches.onWatch(from, watchId, watcher, actors.findWatched(address), watchedTarget(address), hasMoved);
+        if (address instanceof ActorAddress.Named named && ShardedName.isKey(named.name())) {
+            // The watch may have overtaken a spawn from a third node, and must not report the stop before that.
+            PendingSpawns.await(targets, named.name(), () -> watchedTarget(address) == null, place);
+        } else {
+            place.run();
+        }
+    }
+
+    private @Nullable NamedTarget watchedTarget(ActorAddress address) {
+        return address instanceof ActorAddress.Named named ? sharding.actors().watchedTarget(named.name()) : null;
     }
 }

@@ -130,7 +130,7 @@ public final class ActorLookups<T> implements ActorLocator {
                 && error.get() instanceof ActorStoppedException
                 && !confirming.contains(target)) {
             target.mayBeSpawning = false;
-            PendingSpawns.find(target, isSpawning -> confirm(target, isSpawning));
+            PendingSpawns.find(target.context, target.name(), isSpawning -> confirm(target, isSpawning));
         } else if (target.failUnlessSpawned(error)) {
             end(target);
         } else {

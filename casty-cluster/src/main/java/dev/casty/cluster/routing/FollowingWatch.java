@@ -172,7 +172,9 @@ final class FollowingWatch implements ActorCommand, Watcher {
 
     @Override
     public void watchedStopped(Watchable watched) {
-        if (hasEnded.compareAndSet(false, true)) {
+        // Following at once would activate the tombstone again, ahead of the spawn.
+        boolean follows = target.afterReplacementOf(watched, () -> watchedMoved(watched));
+        if (!follows && hasEnded.compareAndSet(false, true)) {
             cancel(); // While a relay is being replaced, there are two watches.
             target.context.watches().ended(target, watcher, this);
             watcher.watchedStopped(target);

@@ -1,5 +1,7 @@
 package dev.casty.cluster.routing;
 
+import java.util.concurrent.CompletableFuture;
+import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.ActorSpec;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
@@ -33,6 +35,9 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     /** The interval at which a sender polls while the route's buffer is full. */
     private static final long CAPACITY_POLL_NANOS = 1_000_000;
 
+    /** How long watches wait for the spawn that has replaced their cell. */
+    private static final long REPLACEMENT_NANOS = 1_000_000_000;
+
     private final boolean keyed;
     private final Route route;
 
@@ -42,7 +47,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     /** Whether the search in progress carries a spec. Confined to the loop. */
     private boolean isSearchForSpawn;
-    /** Whether the actor's owner has seen a spawn from this node since the route was opened. */
+    /** Whether the actor's owner has seen a spawn from this node since the route was opened, and since the last stop. */
     private volatile boolean hasPassedSpawn;
 
     private volatile boolean spawnedHere;
@@ -53,6 +58,11 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     /** The last period in which {@link RecentTargets} retained this target. */
     volatile int retainedIn;
+
+    private volatile @Nullable Replacement replacement;
+
+    /** A local cell that makes way for a spawn, and the start of its successor. */
+    private record Replacement(HostedActor cell, CompletableFuture<Boolean> started) {}
 
     NamedTarget(TargetContext context, String name, ActorType<?, ?> type, @Nullable ShardRoute shard) {
         super(context, name, type);
@@ -192,7 +202,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
             route.endBypass(); // Later messages must not overtake the spawn.
         }
         if (!hasPassedSpawn && given.durable() && route.location() != null) {
-            // A message has opened the route, so the actor may be a tombstone, or run with its stored arguments.
+            // The actor may have stopped, be a tombstone, or run with its stored arguments.
             spec = spec == null ? given : spec;
             route.confirm();
         } else if (!(route.destination() instanceof PeerLink)) {
@@ -312,8 +322,35 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
             // spawn.
             route.confirm();
         }
+        var replaced = replacement;
+        if (replaced != null) {
+            replaced.started().complete(true);
+        }
         notifyShard(cell);
         route.found(cell, false);
+    }
+
+    /** Retires a cell that can't serve a spawn, such as one that only keeps a tombstone. */
+    public void replace(HostedActor cell) {
+        var started = new CompletableFuture<Boolean>();
+        replacement = new Replacement(cell, started);
+        context.loop().schedule(REPLACEMENT_NANOS, () -> started.complete(false));
+        cell.retire(this);
+    }
+
+    /** Runs a task when the cell's successor starts, or returns false if no spawn has replaced it. Thread-safe. */
+    boolean afterReplacementOf(Watchable cell, Runnable task) {
+        var replaced = replacement;
+        if (replaced == null || !cell.equals(replaced.cell())) {
+            return false;
+        }
+        var unused = replaced.started().thenRun(task);
+        return true;
+    }
+
+    /** Reports that the actor is stopping on another node, so that the next spawn has to start it. */
+    void stopped() {
+        hasPassedSpawn = false;
     }
 
     /** Reports that the actor can't be found or created, and fails the waiting messages. */

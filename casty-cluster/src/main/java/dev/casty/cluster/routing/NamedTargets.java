@@ -4,6 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * name for as long as that is reachable.
  */
 public final class NamedTargets {
+    // The reasons in a NOT_HERE item. Without one, the actor may be on another node.
+    private static final int DELETED = 1;
+    private static final int STOPPED = 2;
+
     private final TargetContext context;
     private final boolean sharesJournal;
     /** The entries whose targets have been garbage-collected. */
@@ -192,22 +197,35 @@ public final class NamedTargets {
 
     /** Notifies a node that an actor exists on no node. Earlier versions ignore the flag after the name. */
     public static void sendNotFound(PeerLink to, String name) {
+        sendNotHere(to, name, DELETED);
+    }
+
+    /** Notifies the other nodes that an actor is stopping. They keep their routes, on which a watch learns of the stop. Thread-safe. */
+    public void announceStop(String name) {
+        context.links().all().stream()
+                .filter(each -> each.supports(Capability.PENDING_SPAWNS))
+                .forEach(each -> sendNotHere(each, name, STOPPED));
+    }
+
+    private static void sendNotHere(PeerLink to, String name, int reason) {
         to.sendWithoutBlocking(out -> {
             Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name);
-            out.writeBoolean(true);
+            out.writeByte(reason);
         });
     }
 
     /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sendNotFound no node does}. */
     public void onNotHere(PeerLink from, ByteBuf item) {
         var name = Primitives.readString(item, ActorAddress.MAX_NAME_BYTES);
-        boolean isDeleted = item.isReadable() && item.readBoolean();
+        int reason = item.isReadable() ? item.readByte() : 0;
         var shard = shardOf(name);
-        if (shard != null && !isDeleted) {
+        if (shard != null && reason == 0) {
             shard.doubt(from.peer());
         }
         var target = cacheOf(shard).existing(name);
-        if (target != null && isDeleted) {
+        if (target != null && reason == STOPPED) {
+            target.stopped();
+        } else if (target != null && reason != 0) {
             target.moved(null);
         } else if (target != null) {
             target.invalidate(from);

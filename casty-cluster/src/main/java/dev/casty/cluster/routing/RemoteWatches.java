@@ -28,6 +28,8 @@ public final class RemoteWatches {
     private final Map<Following, FollowingWatch> following = new ConcurrentHashMap<>();
     /** The watches that follow an actor on behalf of other nodes. */
     private final Map<RemoteWatcher, NamedTarget> followedForPeers = new ConcurrentHashMap<>();
+    /** The watches of other nodes that have arrived, but may still wait for a spawn. */
+    private final Set<RemoteWatcher> expected = ConcurrentHashMap.newKeySet();
 
     /** The peers that have announced that they are leaving. */
     private final Set<Peer> leaving = ConcurrentHashMap.newKeySet();
@@ -128,6 +130,7 @@ public final class RemoteWatches {
     /** Notifies the watchers of all actors on a process that has left or has been declared dead. */
     public void failed(Peer peer) {
         boolean wasLeaving = leaving.remove(peer);
+        expected.removeIf(each -> each.link.peer().equals(peer));
         for (var each : watchesAt(peer)) {
             var watch = each.getValue();
             if (remove(each.getKey(), watch) && !replaced.remove(each.getKey())) {
@@ -183,6 +186,11 @@ public final class RemoteWatches {
 
     // ---- remote watchers
 
+    /** Notes that {@link #onWatch} will follow, so that an unwatch in the meantime cancels it. */
+    public void expect(PeerLink from, long number) {
+        expected.add(new RemoteWatcher(from, number, ""));
+    }
+
     /**
      * Registers a remote watcher of a local actor.
      *
@@ -199,7 +207,9 @@ public final class RemoteWatches {
             @Nullable NamedTarget target,
             boolean hasMoved) {
         var watcher = new RemoteWatcher(from, number, name);
-        if (target != null && target.outlivesNode()) {
+        if (!expected.remove(watcher)) {
+            return;
+        } else if (target != null && target.outlivesNode()) {
             followedForPeers.put(watcher, target);
             var watch = follow(target, watcher);
             if (hasMoved) {
@@ -219,6 +229,9 @@ public final class RemoteWatches {
 
     public void onUnwatch(PeerLink from, long number, @Nullable Watchable actor) {
         var watcher = new RemoteWatcher(from, number, "");
+        if (expected.remove(watcher)) {
+            watcher.notifyStopped(); // A node that releases a relay still needs the notice of an earlier stop.
+        }
         var target = followedForPeers.get(watcher);
         var watch = target == null ? null : following.get(new Following(target, watcher));
         if (watch != null) {
