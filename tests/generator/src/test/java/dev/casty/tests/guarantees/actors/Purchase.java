@@ -33,7 +33,7 @@ abstract class Purchase {
     @Await(timeout = "20s")
     void approval(Approve approval) {}
 
-    @Step
+    @Step(pointOfNoReturn = true)
     void credit(PurchaseContext ctx) {
         book("seller", 1, ctx);
     }

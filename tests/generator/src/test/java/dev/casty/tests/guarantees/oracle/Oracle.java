@@ -60,6 +60,7 @@ public final class Oracle {
         violations.addAll(Channels.check(history));
         violations.addAll(Calls.check(history));
         violations.addAll(Transactions.check(history));
+        violations.addAll(FailedStages.check(history));
         violations.addAll(new Promises(history).checkTerms());
         violations.addAll(new Isolation(history, jitter).check());
         violations.addAll(Retries.check(history));

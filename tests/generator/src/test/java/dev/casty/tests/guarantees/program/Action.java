@@ -42,6 +42,10 @@ public sealed interface Action {
             return new Step(node, actor, other, commands);
         }
 
+        public boolean returnsFailedStage() {
+            return commands.stream().anyMatch(each -> each instanceof Command.Defer defer && defer.fails());
+        }
+
         public boolean has(Class<? extends Command> type) {
             return commands.stream().anyMatch(type::isInstance);
         }

@@ -1,8 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import static dev.casty.tests.fixtures.ExpectedFailure.FAILED_STAGE_DEPENDS_ON_WAY;
-import static dev.casty.tests.fixtures.ExpectedFailure.WATCH_MISSES_RESPAWN;
-
 import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,12 +29,10 @@ final class StepGenerator {
     /** Most steps go to one actor, so that they meet each other's work. */
     private final String subject;
 
-    private boolean hasNamedEnded;
-
     StepGenerator(Storage storage, long seed) {
         this.storage = storage;
         this.seed = seed;
-        defaults = Defaults.forSeed(seed);
+        defaults = Defaults.V3.orOlder(seed);
         choices = new Choices(seed, Feature.SERIAL);
         subject = choices.oneOf(NAMES);
     }
@@ -92,9 +87,10 @@ final class StepGenerator {
     }
 
     private Action deferred(int node, String actor) {
-        boolean fails = choices.oneIn(2) && !FAILED_STAGE_DEPENDS_ON_WAY.isAvoided();
+        boolean fails = choices.oneIn(2);
         var way = choices.oneOf(List.of(Way.ASK, Way.ONCE));
-        return new Action.Step(node, actor, way, List.of(new Command.Change(), new Command.Defer(STAGE_MILLIS, fails)));
+        var work = fails ? continuing(actor) : new Command.Change();
+        return new Action.Step(node, actor, way, List.of(work, new Command.Defer(STAGE_MILLIS, fails)));
     }
 
     private Action rolledBack(int node, String actor) {
@@ -145,17 +141,13 @@ final class StepGenerator {
     private List<Action> watchedEnding(int node, String actor) {
         var watcher = other(actor);
         var watch = watch(actor);
-        hasNamedEnded |= actor.equals(NAMED);
         return List.of(
                 new Action.Step(choices.node(), watcher, way(watcher), List.of(watch)),
                 new Action.Step(node, actor, way(actor), ending(actor, watcher)));
     }
 
-    private Command watch(String target) {
-        boolean mayBeRespawned = storage.isCluster() && target.equals(NAMED) && hasNamedEnded;
-        return mayBeRespawned && WATCH_MISSES_RESPAWN.isAvoided()
-                ? new Command.Change()
-                : new Command.Watch(target, List.of());
+    private static Command watch(String target) {
+        return new Command.Watch(target, List.of());
     }
 
     private List<Command> ending(String actor, String watcher) {
