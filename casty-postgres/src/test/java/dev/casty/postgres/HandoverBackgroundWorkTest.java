@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** While two instances overlap, each piece of background work runs in one of them. */
@@ -169,6 +171,25 @@ class HandoverBackgroundWorkTest {
             int before = newsletter(old, 1).ask(new Newsletter.Ticks());
             Eventually.holds(() ->
                     assertThat(newsletter(old, 1).ask(new Newsletter.Ticks())).isGreaterThan(before + 1));
+        }
+    }
+
+    @Test
+    void anActorWhoseStartOutlastsEveryTenureStillHandlesItsMessage() {
+        try (var old = start("old");
+                var next = start("new")) {
+            world.onStart = () -> {
+                CompletableFuture.runAsync(() -> List.of(old, next, old)
+                                .forEach(each -> PurseRef.of(each, 0).ask(new Purse.Credit(1))))
+                        .join();
+                return true;
+            };
+
+            var replies = Stream.of(old, next)
+                    .map(each -> newsletter(each, 1).askAsync(new Newsletter.Edit()))
+                    .toList();
+
+            assertThat(replies).map(CompletableFuture::join).containsExactlyInAnyOrder(2, 4);
         }
     }
 }

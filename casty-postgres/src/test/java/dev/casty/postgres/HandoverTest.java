@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
+import dev.casty.AskTimeoutException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -362,6 +363,31 @@ class HandoverTest {
             assertThat(balance(old, 1)).isEqualTo(111);
             next.close();
         }
+    }
+
+    @Test
+    @SuppressWarnings("try") // closing the proxy is the fault
+    void theOnlyInstanceStopsAnsweringDuringAnOutageButRunsItsStopHooks() throws IOException {
+        var exported = new CompletableFuture<Long>();
+        try (var proxy = new FaultyProxy(sql.url());
+                var system = ActorSystem.builder()
+                        .journal(PostgresJournal.at(proxy.url())
+                                .schema(sql.schema())
+                                .timeout(Duration.ofSeconds(2))
+                                .handover(true))
+                        .shutdownTimeout(Duration.ofSeconds(5))
+                        .build()) {
+            credit(system, 1, 5);
+            credit(system, 2, 5);
+            PurseRef.of(system, 1).ask(new Purse.ObserveStop(exported::complete));
+
+            proxy.close();
+
+            Eventually.holds(() -> assertThatThrownBy(
+                            () -> PurseRef.of(system, 2).ask(new Purse.Balance(), Duration.ofMillis(500)))
+                    .isInstanceOf(AskTimeoutException.class));
+        }
+        assertThat(exported).isCompletedWithValue(5L);
     }
 
     /** The second entry has the right number by chance, but would overwrite the other instance's change. */

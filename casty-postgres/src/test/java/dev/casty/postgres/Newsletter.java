@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /** Records in which instance its background work runs. */
 @SuppressWarnings("CASTY-0706") // never runs in a cluster
@@ -41,6 +42,9 @@ final class Newsletter {
         final List<String> log = new CopyOnWriteArrayList<>();
         final Semaphore replies = new Semaphore(0);
         final AtomicInteger starts = new AtomicInteger();
+
+        /** Runs in the start hook, and returns whether that changes the state. */
+        volatile BooleanSupplier onStart = () -> false;
     }
 
     @Actor
@@ -77,6 +81,7 @@ final class Newsletter {
     @OnStart
     void start() {
         world(test).starts.incrementAndGet();
+        edits += world(test).onStart.getAsBoolean() ? 1 : 0;
     }
 
     @On

@@ -16,6 +16,7 @@ import dev.casty.runtime.storage.tenure.TenureGuard;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ final class LeaseGate {
     private volatile Stage stage = Stage.ACTIVE;
     private boolean isWanted;
     private boolean isWatching;
+
+    /** Whether the actor has handled no message since its start. Two instances would otherwise keep outdating each other with a slow start hook. */
+    private boolean hasJustStarted;
 
     /** The callbacks whose messages to their own actor may be unhandled. */
     private int finishingCallbacks;
@@ -64,6 +68,7 @@ final class LeaseGate {
         }
         isWanted = !tasks.isEmpty() || !guard.mayAct();
         if (!isWanted) {
+            hasJustStarted = false;
             guard.tenure.resumed(guard);
         }
         return !isWanted;
@@ -121,8 +126,9 @@ final class LeaseGate {
     }
 
     private Pin pin() {
-        if (finishingCallbacks > 0) {
-            return Pin.FINISHING_CALLBACK;
+        hasJustStarted &= cell.is(CellState.RUNNING) && UnfinishedWork.has(cell, Work.MESSAGE);
+        if (finishingCallbacks > 0 || hasJustStarted) {
+            return Pin.FINISHING;
         }
         return UnfinishedWork.delays(cell, Departure.HANDOVER) ? Pin.AWAITING_CALLBACK : Pin.NONE;
     }
@@ -211,11 +217,12 @@ final class LeaseGate {
 
     // ---- starting and stopping, which block because they can't be put off
 
-    private long awaitLease() {
+    /** Returns {@link Tenure#NONE} if it has given up. */
+    private long awaitLease(BooleanSupplier givesUp) {
         var thread = Thread.currentThread();
         var dispatcher = cell.environment().dispatcher();
         long tenure;
-        while ((tenure = enter()) == Tenure.NONE) {
+        while ((tenure = enter()) == Tenure.NONE && !givesUp.getAsBoolean()) {
             if (thread.isInterrupted()) {
                 throw new JournalUnavailableException(
                         cell.path() + " was interrupted while it waited for the journal's lease", null);
@@ -231,8 +238,9 @@ final class LeaseGate {
     boolean beforeStart() {
         long before = guard.validIn();
         try {
-            long tenure = awaitLease();
+            long tenure = awaitLease(() -> false);
             revalidate(tenure);
+            hasJustStarted = true;
             return tenure != before;
         } finally {
             stage = persistence.ownership().lost() == null ? Stage.ACTIVE : Stage.OUTDATED;
@@ -254,7 +262,7 @@ final class LeaseGate {
                     || UnfinishedWork.owesReplies(cell)
                     || !cell.isKeyed() && !cell.isStopping();
             try {
-                if (needsState && cell.instanceIfAny() != null && revalidate(awaitLease())) {
+                if (needsState && cell.instanceIfAny() != null && revalidateForStop()) {
                     return true;
                 } else if (persistence.isLoaded()) {
                     persistence.awaitWrites();
@@ -269,6 +277,13 @@ final class LeaseGate {
             persistence.recovery().unload();
         }
         return stage != Stage.OUTDATED;
+    }
+
+    /** The only instance runs its stop hooks during an outage too, as a process without a handover does. */
+    private boolean revalidateForStop() {
+        long tenure = awaitLease(() -> guard.tenure.isUncontested(guard.validIn())
+                && persistence.journal().obstacle().isPresent());
+        return tenure == Tenure.NONE || revalidate(tenure);
     }
 
     /** Ends the activation. Its tasks run nonetheless, because they pass results on to callers and to its successor. */

@@ -484,9 +484,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
     private boolean mustWait(Object element) {
         var gate = cold().gate;
         var lookups = element instanceof RequestAttempt ? lookups() : null;
-        return gate != null && !gate.admits(element)
-                || lookups != null
-                        && lookups.mustWait((RequestAttempt) element, () -> tellSystem(SystemMessage.Settled.INSTANCE));
+        return lookups != null
+                        && lookups.mustWait((RequestAttempt) element, () -> tellSystem(SystemMessage.Settled.INSTANCE))
+                || gate != null && !gate.admits(element);
     }
 
     /** An element that waits for the lease or for the lookup of its id stays first in line, and a system message resumes the cell. */

@@ -62,8 +62,8 @@ public final class Tenure {
         /** A callback is outstanding. This pin expires, because the callback may depend on the other process. */
         AWAITING_CALLBACK,
 
-        /** A callback has run, and the messages that it has sent to its own actor are still to be handled. */
-        FINISHING_CALLBACK
+        /** The actor has yet to handle the message for which it has started, or those that a callback has sent to it. */
+        FINISHING
     }
 
     private static final class Pinned {
@@ -92,6 +92,11 @@ public final class Tenure {
     /** Returns the number of the current tenure, or {@link #NONE}. A paused process notices by its own clock that the lease has expired. */
     public long current() {
         return System.nanoTime() - expiryNanos < 0 ? current : NONE;
+    }
+
+    /** Whether no other process is known to have run since this tenure began, although its lease may have expired. */
+    public boolean isUncontested(long number) {
+        return number == current && others == null;
     }
 
     /** Returns null if no other process is running on the journal. */
@@ -147,7 +152,7 @@ public final class Tenure {
 
     /** Replaces an actor's pin. Its age is only reset by {@link Pin#NONE}, so that a series of callbacks expires too. */
     public void pin(Object key, String path, Pin pin) {
-        boolean isFinishing = pin == Pin.FINISHING_CALLBACK;
+        boolean isFinishing = pin == Pin.FINISHING;
         if (pin == Pin.NONE) {
             pinned.remove(key);
         } else {

@@ -61,6 +61,11 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         return actor == null ? receiver : actor;
     }
 
+    /** Whether the lease has moved since the attempt was made, which is a reason for its receiver to reject it. */
+    boolean isOfEarlierTenure() {
+        return message != null && message.delivery().generation() != sender.activation.generation();
+    }
+
     void send() {
         Objects.requireNonNull(message, "message").transmit();
     }

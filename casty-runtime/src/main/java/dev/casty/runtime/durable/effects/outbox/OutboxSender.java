@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.outbox;
 
+import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
@@ -280,6 +281,11 @@ public final class OutboxSender {
             boolean isCurrentRound = destination.channel.attemptEnded(delivery, attempt.round);
             if (result instanceof AttemptOutcome.Handled || result.cause() instanceof NoReplyException) {
                 delivery.isHandled = true;
+            } else if (isCurrentRound
+                    && result.cause() instanceof MailboxFullException
+                    && attempt.isOfEarlierTenure()
+                    && !delivery.isLimited) {
+                destination.channel.resume();
             } else if (isLatest && !delivery.isHandled) {
                 retries.failed(destination, delivery, result, isCurrentRound);
             }
