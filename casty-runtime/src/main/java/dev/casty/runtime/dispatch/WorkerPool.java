@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerPool implements Dispatcher {
     private static final int BATCH = 64;
+
+    /** The number of shared callbacks after which a waiting actor gets a turn. */
+    private static final int MAX_OVERTAKES = 1_000;
     /** Spins before a waiting platform thread parks: a few microseconds, less than parking and waking cost. */
     private static final int WAITING_SPINS = 500;
     /** The number of consecutive failed spins after which callers park at once while no worker is searching. */
@@ -51,6 +54,13 @@ public final class WorkerPool implements Dispatcher {
 
     private final AtomicReferenceArray<Worker> active;
     private final Queue<Task> shared = new ConcurrentLinkedQueue<>();
+
+    /** Callbacks mostly hand finished work to its callers, so they overtake the actors that wait to start more. */
+    private final Queue<Task> sharedCallbacks = new ConcurrentLinkedQueue<>();
+
+    /** Updated without synchronization, because it only has to be roughly right. */
+    private int overtakes;
+
     private final IdleWorkers idleWorkers = new IdleWorkers(this::hasWork, this::wakeAny);
     private final WorkerThreads threads;
     private final WorkerMonitor monitor;
@@ -121,7 +131,7 @@ public final class WorkerPool implements Dispatcher {
 
     /** Adds a task to the shared queue, and ensures that a worker will find it. */
     void share(Task task) {
-        shared.add(task);
+        (task instanceof CallbackBatch ? sharedCallbacks : shared).add(task);
         if (closed) {
             runLeftovers();
         } else {
@@ -160,7 +170,14 @@ public final class WorkerPool implements Dispatcher {
 
     @Nullable
     Task pollShared() {
-        return shared.poll();
+        if (!sharedCallbacks.isEmpty() && (shared.isEmpty() || ++overtakes % MAX_OVERTAKES != 0)) {
+            var callbacks = sharedCallbacks.poll();
+            if (callbacks != null) {
+                return callbacks;
+            }
+        }
+        var task = shared.poll();
+        return task == null ? sharedCallbacks.poll() : task;
     }
 
     /**
@@ -214,7 +231,7 @@ public final class WorkerPool implements Dispatcher {
 
     /** Whether any task is available to an idle worker. */
     boolean hasWork() {
-        if (!shared.isEmpty()) {
+        if (!shared.isEmpty() || !sharedCallbacks.isEmpty()) {
             return true;
         }
         for (int position = 0; position < active.length(); position++) {
@@ -421,7 +438,7 @@ public final class WorkerPool implements Dispatcher {
         }
         DRAINING.set(this);
         try {
-            for (var task = shared.poll(); task != null; task = shared.poll()) {
+            for (var task = pollShared(); task != null; task = pollShared()) {
                 runLeftover(task);
             }
         } finally {

@@ -100,6 +100,19 @@ class WorkerPoolTest {
         return pool.awaitBriefly(() -> polls.incrementAndGet() >= count);
     }
 
+    @Test
+    void aCallbackOvertakesTheTasksThatAreWaiting() {
+        var withoutWorkers = new WorkerPool(name, 0);
+        try {
+            withoutWorkers.execute(() -> {});
+            withoutWorkers.executeCallback(() -> {});
+
+            assertThat(withoutWorkers.pollShared()).isInstanceOf(CallbackBatch.class);
+        } finally {
+            withoutWorkers.shutdown();
+        }
+    }
+
     // ---- every task runs once
 
     @Test
