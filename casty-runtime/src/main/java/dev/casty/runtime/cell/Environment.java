@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.ask.PendingRequests;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.cell.budget.MemoryBudget;
@@ -40,6 +41,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns what the deliveries and reminders of all actors share. Used by durable actors only. */
     SystemEffects effects();
+
+    @Override
+    default PendingRequests pendingRequests() {
+        return effects().pendingRequests;
+    }
 
     ReceiverLocator receivers();
 

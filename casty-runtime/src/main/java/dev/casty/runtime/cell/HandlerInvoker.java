@@ -6,6 +6,7 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.TransientReceiver;
@@ -73,9 +74,7 @@ final class HandlerInvoker {
             var cold = cell.cold();
             recordActivity(cold);
             if (cold.turn != null) {
-                var ending = cold.turn.run(cell.input());
-                cell.takeMarks();
-                return ending instanceof Ending.Failed failed ? failed.cause() : null;
+                return processInTurn(cell, cold.turn, ask);
             }
         }
         Throwable thrown = null;
@@ -89,6 +88,20 @@ final class HandlerInvoker {
             failOrStop(cell, thrown, message, marks);
         }
         return thrown;
+    }
+
+    private static @Nullable Throwable processInTurn(Cell cell, Turn turn, @Nullable Ask ask) {
+        // An ask with an origin belongs to a retried handler, which would lose an attempt.
+        boolean mayBeShed = !cell.cold().wasStashed && LoadShedder.mayReject(cell.type());
+        if (ask != null
+                && mayBeShed
+                && ask.origin() == null
+                && cell.environment().effects().shedder.sheds(ask)) {
+            return null;
+        }
+        var ending = turn.run(cell.input());
+        cell.takeMarks();
+        return ending instanceof Ending.Failed failed ? failed.cause() : null;
     }
 
     private static void recordActivity(ColdFields cold) {

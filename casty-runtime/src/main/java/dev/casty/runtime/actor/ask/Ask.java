@@ -48,6 +48,9 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** The outcome goes to the turn in the ask's mark too. Set before the ask is sent. */
     private static final int STRICT = 4;
 
+    /** The receiver is a {@link RetryingRequest} that has reserved memory until the outcome. Set before the ask is sent. */
+    private static final int RESERVED = 8;
+
     private static final VarHandle OUTCOME;
 
     static {
@@ -130,7 +133,20 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         }
     }
 
+    final void markReserved() {
+        setFlag(RESERVED);
+    }
+
+    /** Returns null if the {@link LoadShedder} must let this ask pass. */
+    @Nullable
+    Deadline sheddingDeadline() {
+        return null;
+    }
+
     private void notifyOrigin() {
+        if ((flags & RESERVED) != 0) {
+            ((RetryingRequest) asked).release();
+        }
         var mark = (flags & STRICT) == 0 ? null : origin();
         if (mark == null) {
             return;

@@ -26,6 +26,8 @@ public interface AskEnvironment {
     /** Returns the timeout for asks that don't specify one. */
     Duration askTimeout();
 
+    PendingRequests pendingRequests();
+
     /** Called when an ask from this system has timed out. */
     default void askTimedOut(Ask ask) {}
 

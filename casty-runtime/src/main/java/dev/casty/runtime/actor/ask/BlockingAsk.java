@@ -28,6 +28,11 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         return isDone() ? 0 : deadline - system().clock().nanoTime();
     }
 
+    @Override
+    Deadline sheddingDeadline() {
+        return new Deadline(deadline - system().clock().nanoTime(), timeoutNanos());
+    }
+
     /** Blocks until there is an outcome, then returns the reply or throws an {@link dev.casty.AskException}. */
     public @Nullable Object await() {
         if (asked().awaitBriefly(this)) {

@@ -52,23 +52,45 @@ public sealed class FutureAsk extends TimedAsk implements BooleanSupplier, Runna
 
     /** Creates an ask whose timeout has not started yet. */
     public static FutureAsk of(Object message, ActorEndpoint asked, AskEnvironment system) {
-        return !(asked instanceof HostedActor) && Runner.currentTask() instanceof HostedActor caller
-                ? new WithCaller(message, asked, system, caller)
-                : new FutureAsk(message, asked, system);
+        var caller =
+                !(asked instanceof HostedActor) && Runner.currentTask() instanceof HostedActor actor ? actor : null;
+        if (asked.isDurable() && LoadShedder.mayReject(asked.knownType())) {
+            return new WithDeadline(message, asked, system, caller);
+        }
+        return caller == null ? new FutureAsk(message, asked, system) : new WithCaller(message, asked, system, caller);
     }
 
     /** Only an actor's ask that may leave the node pays for the field. */
-    private static final class WithCaller extends FutureAsk {
-        private final HostedActor caller;
+    private static sealed class WithCaller extends FutureAsk {
+        private final @Nullable HostedActor caller;
 
-        WithCaller(Object message, ActorEndpoint asked, AskEnvironment system, HostedActor caller) {
+        WithCaller(Object message, ActorEndpoint asked, AskEnvironment system, @Nullable HostedActor caller) {
             super(message, asked, system);
             this.caller = caller;
         }
 
         @Override
-        public HostedActor caller() {
+        public @Nullable HostedActor caller() {
             return caller;
+        }
+    }
+
+    /** Only an ask that may be shed pays for reading the clock. */
+    private static final class WithDeadline extends WithCaller {
+        private final long startNanos = system().clock().nanoTime();
+
+        WithDeadline(Object message, ActorEndpoint asked, AskEnvironment system, @Nullable HostedActor caller) {
+            super(message, asked, system, caller);
+        }
+
+        @Override
+        Deadline sheddingDeadline() {
+            return new Deadline(startNanos + timeoutNanos() - system().clock().nanoTime(), timeoutNanos());
+        }
+
+        @Override
+        public long nanosLeft() {
+            return isDone() ? 0 : sheddingDeadline().nanosLeft();
         }
     }
 

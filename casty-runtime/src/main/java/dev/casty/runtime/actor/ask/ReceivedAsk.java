@@ -14,10 +14,20 @@ public final class ReceivedAsk extends Ask {
     private final AskEnvironment system;
     private final RemoteCaller asker;
 
+    /** The time that was left on arrival, or 0 if the ask is never shed. */
+    private final long timeoutNanos;
+
     public ReceivedAsk(Object message, ActorEndpoint asked, AskEnvironment system, RemoteCaller asker) {
         super(message, asked);
         this.system = system;
         this.asker = asker;
+        timeoutNanos = LoadShedder.mayReject(asked.knownType()) ? asker.nanosLeft() : 0;
+    }
+
+    @Override
+    @Nullable
+    Deadline sheddingDeadline() {
+        return timeoutNanos > 0 ? new Deadline(asker.nanosLeft(), timeoutNanos) : null;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.RemoteCaller;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +92,13 @@ public final class RequestAttempt extends Ask {
     @Override
     public long nanosLeft() {
         return isDone() ? 0 : caller.nanosLeft();
+    }
+
+    @Override
+    @Nullable
+    Deadline sheddingDeadline() {
+        long nanosLeft = caller instanceof RetryingRequest local ? local.nanosToDeadline() : caller.nanosLeft();
+        return tag.number() < 0 ? new Deadline(nanosLeft, TimeUnit.MILLISECONDS.toNanos(-tag.number())) : null;
     }
 
     @Override

@@ -12,14 +12,17 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.turn.CurrentWay;
 import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.OnceKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +41,16 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     /** The longest remaining time that an ask carries to another node, which derives the request's age from it. */
     private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
 
+    /** An estimate that covers a small message, its lookup and future, and the activation that it may cause. */
+    private static final int PENDING_BYTES = 4 << 10;
+
     private final AskEnvironment system;
     private final ActorEndpoint receiver;
     private final RequestTag tag;
     private final long timeoutMillis;
     private final long deadline;
+    private final boolean isOfRetriedHandler = CurrentWay.get().isRetried();
+    private final AtomicBoolean isReserved = new AtomicBoolean();
 
     /** Read by deadlock detection, on any thread. */
     private volatile @Nullable RequestAttempt latest;
@@ -75,7 +83,34 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     @Override
     public void deliver(Object element) {
         ask = (Ask) element;
-        attempt();
+        if (!mayBeShed() || !LoadShedder.mayReject(receiver.knownType()) || reserve()) {
+            attempt();
+        } else {
+            ask().fail(() -> OutcomeCodec.shed(path(), ask().message()));
+        }
+    }
+
+    /** Shedding would leave a gap in an ordered source, or cost the handler behind the request one of its attempts. */
+    private boolean mayBeShed() {
+        return tag.kind() == RequestTag.Kind.ID && !isOfRetriedHandler && ask().origin() == null;
+    }
+
+    private boolean reserve() {
+        if (!system.pendingRequests().reserve(List.of(path()), PENDING_BYTES)) {
+            return false;
+        }
+        isReserved.set(true);
+        ask().markReserved();
+        if (ask().isDone()) {
+            release(); // its timeout may have missed the mark
+        }
+        return true;
+    }
+
+    void release() {
+        if (isReserved.getAndSet(false)) {
+            system.pendingRequests().release(List.of(path()), PENDING_BYTES);
+        }
     }
 
     public ActorEndpoint receiver() {
@@ -126,11 +161,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
             return;
         }
         var content = ObservedMessage.followUp(ask().observed(), receiver, ask().message());
-        // The timeout bounds the age of the earlier attempts, so the receiver can tell whether it would remember them.
-        var sent = (mayHaveBeenProcessed || ageMillis > 0) && tag.kind() == RequestTag.Kind.ID
-                ? new RequestTag(tag.kind(), tag.name(), ageMillis + timeoutMillis)
-                : tag;
-        var attempt = new RequestAttempt(content, receiver, sent, system.eventBus(), this);
+        var attempt = new RequestAttempt(content, receiver, nextTag(), system.eventBus(), this);
         if (mark != null) {
             attempt.mark(mark, system.clock());
         }
@@ -142,9 +173,23 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         }
     }
 
+    private RequestTag nextTag() {
+        if ((mayHaveBeenProcessed || ageMillis > 0) && tag.kind() == RequestTag.Kind.ID) {
+            // The timeout bounds the age of the earlier attempts, so the receiver can tell whether it would remember
+            // them.
+            return new RequestTag(tag.kind(), tag.name(), ageMillis + timeoutMillis);
+        }
+        return mayBeShed() ? new RequestTag(tag.kind(), tag.name(), -timeoutMillis) : tag;
+    }
+
     @Override
     public long nanosLeft() {
-        return ask().isDone() ? 0 : deadline - system.clock().nanoTime();
+        return ask().isDone() ? 0 : nanosToDeadline();
+    }
+
+    /** Ignores a canceled future, which doesn't recall its request. */
+    long nanosToDeadline() {
+        return deadline - system.clock().nanoTime();
     }
 
     @Override
@@ -167,6 +212,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private void failed(AskException failure) {
+        if (OutcomeCodec.isShed(failure) && !LoadShedder.mayReject(receiver.knownType())) {
+            return; // the caller expects overload to show as a timeout
+        }
         if (isTemporary(failure) && nanosLeft() > backoff.currentNanos()) {
             mayHaveBeenProcessed |= failure.mayHaveBeenProcessed();
             retry();

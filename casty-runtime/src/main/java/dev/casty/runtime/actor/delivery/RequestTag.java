@@ -7,7 +7,8 @@ package dev.casty.runtime.actor.delivery;
  * @param name the id or the source. A call is identified by its {@link DeliveryPosition}, and this is the caller's
  *     address in Base64, or {@link #POLLING_CALLER}. It is empty if the caller predates {@link CallSignal}s
  * @param number the position in the source, or the milliseconds left until a call's deadline. For an id, it is the
- *     caller's timeout in milliseconds if an earlier attempt may have been handled, and otherwise 0
+ *     caller's timeout in milliseconds if an earlier attempt may have been handled, its negation if this attempt may be
+ *     shed, and otherwise 0. Earlier releases treat a negative number like 0
  */
 public record RequestTag(Kind kind, String name, long number) {
     /** The ordinals are sent between nodes. */

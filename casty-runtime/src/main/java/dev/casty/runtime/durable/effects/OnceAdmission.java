@@ -87,7 +87,8 @@ final class OnceAdmission {
         } else if (known == null) {
             var prefix = isId ? RequestTable.ID : RequestTable.SOURCE;
             if (table.hasCapacity(prefix, expiry.limitOf(prefix))) {
-                return true;
+                // Only now, so that shedding never hides the outcome of an earlier attempt.
+                return request.wasStashed() || !activation.system.shedder.sheds(request.ask);
             }
             receiver.rejectAsFull(request.ask, expiry.limitOf(prefix) + (isId ? " unanswered requests" : " sources"));
         } else if (request.tag.sourceNumber() > known.number()) {

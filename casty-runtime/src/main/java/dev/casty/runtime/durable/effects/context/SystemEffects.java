@@ -2,6 +2,8 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.Cancellable;
 import dev.casty.Health;
+import dev.casty.runtime.actor.ask.LoadShedder;
+import dev.casty.runtime.actor.ask.PendingRequests;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.OtherRelease;
@@ -56,6 +58,10 @@ public final class SystemEffects {
             "reminders and stored deliveries are still held back a minute after the start;"
                     + " they do not run until the application calls startBackgroundWork()";
 
+    public final LoadShedder shedder;
+    public final PendingRequests pendingRequests =
+            new PendingRequests(Runtime.getRuntime().maxMemory() / 4);
+
     private final Platform platform;
     private final EventBus events;
     private final WakeUpGate wakeControl;
@@ -86,6 +92,7 @@ public final class SystemEffects {
         this.events = events;
         this.wakeControl = wakeControl;
         retentionClock = new RetentionClock(platform.clock());
+        shedder = new LoadShedder(platform.clock());
         registry = new FailureRegistry(platform, events);
         waitingSagas = new WaitingSagas(platform.clock());
         attemptsInFlight = new HandoverCache<>(platform.clock());

@@ -1,0 +1,78 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.time.Clock;
+import dev.casty.spi.ActorType;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sheds the requests that reach an overloaded actor too late. In a mailbox that keeps growing, each request reaches its handler
+ * at its timeout or later, so the actor stays busy and no caller gets a reply. Thread-safe.
+ *
+ * <p>Nothing is shed until requests <i>keep</i> arriving late, so a burst that completes in time is never affected. From then on,
+ * a request must have a margin of time left, which grows for as long as requests fall short of it. The backlog of an outage
+ * drains faster than the margin grows. Under a lasting overload, the margin reaches half of the timeout.
+ */
+public final class LoadShedder {
+    /** How long requests must keep arriving late before any is shed. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The most that one late request counts for, so that occasional ones don't look like a lasting overload. */
+    private static final long MAX_STEP_NANOS = GRACE_NANOS / 2;
+
+    private final Clock clock;
+    private final Map<Traffic, Margin> margins = new ConcurrentHashMap<>();
+
+    /**
+     * The requests that share a margin. It spans a class, because each of many actors may get only one request. It doesn't span
+     * very different timeouts, so that impatient callers don't cause the others to be shed.
+     */
+    private record Traffic(Class<?> actorClass, long timeoutMagnitude) {}
+
+    public LoadShedder(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Whether callers of this class expect that any ask may be rejected because of overload. */
+    public static boolean mayReject(@Nullable ActorType<?, ?> type) {
+        return type != null && type.durable() && Policy.isStrict(type);
+    }
+
+    /** Fails an ask that is about to reach its handler if it is too late, and returns whether it was. */
+    public boolean sheds(Ask ask) {
+        var deadline = ask.sheddingDeadline();
+        if (deadline == null || deadline.nanosLeft() > deadline.timeoutNanos() / 2) {
+            return false;
+        }
+        var traffic = new Traffic(ask.asked().actorClass(), Long.highestOneBit(deadline.timeoutNanos()));
+        boolean isShed = margins.computeIfAbsent(traffic, any -> new Margin()).excludes(deadline);
+        if (isShed) {
+            ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
+        }
+        return isShed;
+    }
+
+    private final class Margin {
+        /** How long the overload has lasted beyond the grace period, which is twice the margin. */
+        private long overloadNanos = -GRACE_NANOS;
+
+        private long lastLateNanos = clock.nanoTime();
+
+        synchronized boolean excludes(Deadline deadline) {
+            long gapNanos = clock.nanoTime() - lastLateNanos;
+            if (gapNanos > deadline.timeoutNanos()) {
+                overloadNanos = -GRACE_NANOS;
+            }
+            if (deadline.nanosLeft() > Math.max(0, overloadNanos / 2)) {
+                return false;
+            }
+            lastLateNanos += gapNanos;
+            overloadNanos += Math.min(gapNanos, MAX_STEP_NANOS);
+            return overloadNanos > 0;
+        }
+    }
+}
