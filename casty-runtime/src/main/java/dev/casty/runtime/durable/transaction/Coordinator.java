@@ -77,6 +77,7 @@ final class Coordinator implements TransactionTarget {
     /** The participants must be in the order of their keys. */
     Coordinator(
             Transactions transactions,
+            Entrance entrance,
             List<GeneratedRef> participants,
             Attempt attempt,
             long deadlineNanos,
@@ -86,7 +87,7 @@ final class Coordinator implements TransactionTarget {
         this.attempt = attempt;
         this.deadlineNanos = deadlineNanos;
         this.participants = participants.stream()
-                .map(each -> new Enlistment(transactions, each, attempt, deadlineNanos))
+                .map(each -> new Enlistment(transactions, entrance, each, attempt, deadlineNanos))
                 .toList();
     }
 

@@ -25,6 +25,7 @@ final class Enlistment {
 
     private final Transactions transactions;
     private final Holds holds;
+    private final Entrance entrance;
     private final Attempt attempt;
     private final long deadlineNanos;
     private final StepFormat format;
@@ -35,7 +36,8 @@ final class Enlistment {
     /** A step whose result may not have arrived yet. */
     record Sent(Step step, CompletableFuture<Portable<StepResult>> result) {}
 
-    Enlistment(Transactions transactions, GeneratedRef ref, Attempt attempt, long deadlineNanos) {
+    Enlistment(Transactions transactions, Entrance entrance, GeneratedRef ref, Attempt attempt, long deadlineNanos) {
+        this.entrance = entrance;
         this.transactions = transactions;
         this.attempt = attempt;
         this.deadlineNanos = deadlineNanos;
@@ -64,17 +66,23 @@ final class Enlistment {
         if (deadlineNanos - startNanos <= 0) {
             return timedOut();
         }
-        var request = new HoldRequest(attempt, portable(step));
         transactions.beginWait();
         try {
-            var ask = new BlockingAsk(request, endpoint, holds.system, Duration.ofNanos(deadlineNanos - startNanos));
+            return entrance.acquire(path, () -> requestHold(step));
+        } finally {
+            transactions.endWait(holds.waits.nanoTime() - startNanos);
+        }
+    }
+
+    private StepResult requestHold(Step step) {
+        var timeout = Duration.ofNanos(Math.max(1, deadlineNanos - holds.waits.nanoTime()));
+        try {
+            var ask = new BlockingAsk(new HoldRequest(attempt, portable(step)), endpoint, holds.system, timeout);
             var grant = (Grant) Objects.requireNonNull(Sending.await(ask, endpoint), "grant");
             holder = grant.node();
             return decode(step, grant.result());
         } catch (AskException e) {
             return notGranted(e);
-        } finally {
-            transactions.endWait(holds.waits.nanoTime() - startNanos);
         }
     }
 

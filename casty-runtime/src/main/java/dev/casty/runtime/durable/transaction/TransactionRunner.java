@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.TransactionObserver;
@@ -15,6 +16,7 @@ import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.OnceKey;
 import dev.casty.transaction.Transaction;
+import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionBuilder;
 import dev.casty.transaction.TransactionInDoubtException;
 import java.time.Duration;
@@ -38,6 +40,9 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
     /** The longest remaining time that an ask carries to another node. */
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
+
+    /** An estimate for a waiting transaction, most of which is the stack of its caller's virtual thread. */
+    private static final int PENDING_BYTES = 8 << 10;
 
     @Override
     public TransactionBuilder once(String requestId) {
@@ -74,6 +79,10 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
     /** One call of the block, with its retries. */
     private final class Attempts {
         private final Waits waits = transactions.holds().waits;
+        private final List<String> paths =
+                participants.stream().map(GeneratedRef::path).toList();
+        private final boolean mayReject =
+                participants.stream().allMatch(each -> LoadShedder.mayReject(each.actorType()));
         private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
         private final long deadlineNanos;
         private final @Nullable TransactionObserver observer;
@@ -103,7 +112,9 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         <T extends @Nullable Object> T run(Function<Transaction, T> block) {
             RuntimeException thrown = null;
             try {
-                return repeat(block);
+                return mayReject && observer == null && !Entrance.isForRetriedHandler()
+                        ? repeatIfRoom(block)
+                        : repeat(block);
             } catch (RuntimeException e) {
                 thrown = e;
                 throw e;
@@ -114,10 +125,30 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             }
         }
 
+        private <T extends @Nullable Object> T repeatIfRoom(Function<Transaction, T> block) {
+            var pending = transactions.holds().system.pendingRequests();
+            if (!pending.reserve(paths, PENDING_BYTES)) {
+                record(Ending.INTERRUPTED);
+                throw new TransactionAbortedException(
+                        "this run of the transaction was not started, because too many requests are waiting on this"
+                                + " node: retry later",
+                        null,
+                        true);
+            }
+            try {
+                return repeat(block);
+            } finally {
+                pending.release(paths, PENDING_BYTES);
+            }
+        }
+
         private <T extends @Nullable Object> T repeat(Function<Transaction, T> block) {
             var backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
             while (true) {
-                var coordinator = new Coordinator(transactions, participants, newAttempt(), deadlineNanos, observer);
+                // A transaction with an id holds all of its participants in any case.
+                var entrance = new Entrance(transactions, paths, mayReject || !id.isEmpty(), deadlineNanos);
+                var coordinator =
+                        new Coordinator(transactions, entrance, participants, newAttempt(), deadlineNanos, observer);
                 try {
                     return coordinator.run(block);
                 } catch (RuntimeException e) {
@@ -125,6 +156,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
                         throw explain(e, coordinator.ending());
                     }
                 } finally {
+                    entrance.leave(coordinator.ending() == Ending.COMMITTED);
                     record(coordinator.ending());
                 }
                 waits.await(new CompletableFuture<>(), waits.nanoTime() + backoff.nextNanos());

@@ -45,6 +45,8 @@ public final class Transactions {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
+    final StartQueue starts;
+
     private final Holds holds;
     private final Platform platform;
     private final @Nullable OpenJournal ownJournal;
@@ -83,6 +85,7 @@ public final class Transactions {
         this.ownJournal = ownJournal;
         this.host = host;
         holds = new Holds(node, system, new Waits(platform), host, surroundings);
+        starts = new StartQueue(holds.waits);
         pseudoActor = new PseudoActor(node);
     }
 

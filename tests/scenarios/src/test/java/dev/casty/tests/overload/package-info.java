@@ -1,0 +1,2 @@
+/** Tests overload with the older defaults. */
+package dev.casty.tests.overload;
