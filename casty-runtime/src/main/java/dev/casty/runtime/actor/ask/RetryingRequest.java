@@ -83,7 +83,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     @Override
     public void deliver(Object element) {
         ask = (Ask) element;
-        if (!mayBeShed() || !LoadShedder.mayReject(receiver.knownType()) || reserve()) {
+        if (!mayBeShed() || reserve()) {
             attempt();
         } else {
             ask().fail(() -> OutcomeCodec.shed(path(), ask().message()));
@@ -92,7 +92,10 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
 
     /** Shedding would leave a gap in an ordered source, or cost the handler behind the request one of its attempts. */
     private boolean mayBeShed() {
-        return tag.kind() == RequestTag.Kind.ID && !isOfRetriedHandler && ask().origin() == null;
+        return tag.kind() == RequestTag.Kind.ID
+                && !isOfRetriedHandler
+                && ask().origin() == null
+                && LoadShedder.mayReject(receiver.knownType());
     }
 
     private boolean reserve() {
@@ -212,9 +215,6 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private void failed(AskException failure) {
-        if (OutcomeCodec.isShed(failure) && !LoadShedder.mayReject(receiver.knownType())) {
-            return; // the caller expects overload to show as a timeout
-        }
         if (isTemporary(failure) && nanosLeft() > backoff.currentNanos()) {
             mayHaveBeenProcessed |= failure.mayHaveBeenProcessed();
             retry();

@@ -29,7 +29,6 @@ public final class OutcomeCodec {
     private static final String WAITING = " and will be repeated";
     private static final String PARKED = " The delivery is parked with the ticket ";
     private static final String MISSING = "there is no actor ";
-    private static final String SHED = ": it is overloaded, so retry later";
     private static final String GIVEN_UP = "the sender has given up the delivery ";
     private static final String UNRELEASED_REPLIES = "too many replies that their callers have yet to release";
     private static final String REFUSED = "the actor refused the message: ";
@@ -70,13 +69,8 @@ public final class OutcomeCodec {
     }
 
     public static MailboxFullException shed(String receiver, Object message) {
-        return new MailboxFullException(
-                receiver + " did not handle this attempt of " + Descriptions.name(message) + SHED);
-    }
-
-    public static boolean isShed(AskException failure) {
-        return failure instanceof MailboxFullException
-                && String.valueOf(failure.getMessage()).endsWith(SHED);
+        return new MailboxFullException(receiver + " did not handle this attempt of " + Descriptions.name(message)
+                + ": it is overloaded, so retry later");
     }
 
     /** Returns the outcome of an attempt that has ended with an exception, which may come from another node. */

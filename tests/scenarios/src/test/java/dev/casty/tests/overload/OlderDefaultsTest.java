@@ -26,14 +26,12 @@ class OlderDefaultsTest {
     }
 
     @Test
-    void aShedOnceRequestEndsWithATimeout() {
+    void aOnceRequestIsStillHandledAfterItsTimeout() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var stand = StandRef.of(sim.system(), "hot");
             var late = overload(sim, each -> stand.once("id" + each).askAsync(new Stand.Sell(), TIMEOUT));
-            assertThat(late)
-                    .filteredOn(CompletableFuture::isCompletedExceptionally)
-                    .hasSizeBetween(1, 65)
-                    .allMatch(each -> each.exceptionNow() instanceof AskTimeoutException);
+            assertThat(late).allMatch(each -> each.exceptionNow() instanceof AskTimeoutException);
+            assertThat(stand.ask(new Stand.Count())).isEqualTo(200);
         });
     }
 
