@@ -70,22 +70,15 @@ public final class FileLog implements CommitJournal, Scrubbing {
 
     private sealed interface AppendTask extends Task {
         Receipt receipt();
-
-        /** Returns the final entry. Called just before it is written. */
-        LogWriter.Append finish();
     }
 
-    private record EntryTask(LogWriter.Append finish, Receipt receipt) implements AppendTask {}
+    private record EntryTask(LogWriter.Append entry, Receipt receipt) implements AppendTask {}
 
-    private record DraftTask(String key, long sequence, Draft receipt) implements AppendTask {
-        @Override
-        public LogWriter.Append finish() {
-            return toAppend(key, sequence, Entry.Kind.CHANGE, receipt.finish(), receipt);
-        }
-    }
+    /** A change that is finished just before it is written. */
+    private record DraftTask(String key, long sequence, Draft receipt) implements AppendTask {}
 
     /** Several entries that are written together or not at all. */
-    private record GroupTask(List<LogWriter.Append> entries, Receipt receipt) implements Task {}
+    private record GroupTask(List<LogWriter.Append> entries, Receipt receipt) implements AppendTask {}
 
     /** A request that only the journal thread executes. */
     private record Query(Runnable action) implements Task {}
@@ -369,16 +362,11 @@ public final class FileLog implements CommitJournal, Scrubbing {
         boolean writes = false;
         health.writeStarted(startNanos);
         for (var task : batch) {
-            switch (task) {
-                case AppendTask entry -> {
-                    append(entry);
-                    writes = true;
-                }
-                case GroupTask group -> {
-                    append(group);
-                    writes = true;
-                }
-                case Query query -> queries.add(query);
+            if (task instanceof Query query) {
+                queries.add(query);
+            } else {
+                append((AppendTask) task);
+                writes = true;
             }
         }
         if (writes) {
@@ -402,19 +390,16 @@ public final class FileLog implements CommitJournal, Scrubbing {
         health.writeEnded();
     }
 
-    private void append(AppendTask entry) {
+    private void append(AppendTask task) {
         try {
-            writer.append(entry.finish());
+            switch (task) {
+                case EntryTask single -> writer.append(single.entry());
+                case DraftTask(var key, var sequence, var draft) ->
+                    writer.append(toAppend(key, sequence, Entry.Kind.CHANGE, draft.finish(), draft));
+                case GroupTask group -> writer.appendTogether(group.entries(), group.receipt());
+            }
         } catch (RuntimeException | Error e) {
-            entry.receipt().failed(writer.fail(e));
-        }
-    }
-
-    private void append(GroupTask group) {
-        try {
-            writer.appendTogether(group.entries(), group.receipt());
-        } catch (RuntimeException | Error e) {
-            group.receipt().failed(writer.fail(e));
+            task.receipt().failed(writer.fail(e));
         }
     }
 

@@ -61,7 +61,7 @@ public final class JournalRecovery implements Closeable {
         for (long number : numbers) {
             var segment = Segment.open(storage, number);
             segments.add(segment);
-            torn = scan(segment, number == numbers.get(numbers.size() - 1));
+            torn = scan(segment, number == numbers.getLast());
         }
         checkFirstSegment();
         index.dropUnfinished();
@@ -104,9 +104,7 @@ public final class JournalRecovery implements Closeable {
                 throw missing(numbers.get(i - 1) + 1);
             }
         }
-        if (mark.segment() > 0
-                && !numbers.contains(mark.segment())
-                && (numbers.isEmpty() || mark.segment() > numbers.get(numbers.size() - 1))) {
+        if (mark.segment() > 0 && (numbers.isEmpty() || mark.segment() > numbers.getLast())) {
             throw missing(mark.segment());
         }
     }

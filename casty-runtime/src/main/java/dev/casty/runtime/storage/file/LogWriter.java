@@ -132,9 +132,9 @@ final class LogWriter {
         var indexed = index.getOrCreate(append.key());
         var problem = problem(indexed, append);
         if (problem == null) {
-            put(indexed, append, indexed.toDiskSequence(append.sequence()));
+            put(indexed, append);
         } else {
-            reject(append, problem);
+            reject(append.receipt(), problem);
         }
     }
 
@@ -155,15 +155,12 @@ final class LogWriter {
     void appendTogether(List<Append> group, Receipt receipt) {
         var problem = failure == null ? reserveTogether(group) : failure;
         if (problem != null) {
-            flush();
-            ReceiptNotifier.complete(receipt, problem);
+            reject(receipt, problem);
             return;
         }
         active.makeAtomic();
         for (var each : group) {
-            var indexed = index.getOrCreate(each.key());
-            var append = each == group.getLast() ? each : each.withoutReceipt();
-            put(indexed, append, indexed.toDiskSequence(each.sequence()));
+            put(index.getOrCreate(each.key()), each == group.getLast() ? each : each.withoutReceipt());
         }
     }
 
@@ -202,12 +199,13 @@ final class LogWriter {
     }
 
     /** Fails an append. Flushes first, so that receipts complete in order. */
-    private void reject(Append append, JournalException cause) {
+    private void reject(@Nullable Receipt receipt, JournalException cause) {
         flush();
-        ReceiptNotifier.complete(append.receipt(), cause);
+        ReceiptNotifier.complete(receipt, cause);
     }
 
-    private void put(IndexedKey indexed, Append append, long sequence) {
+    private void put(IndexedKey indexed, Append append) {
+        long sequence = indexed.toDiskSequence(append.sequence());
         try {
             if (indexed.needsLeadingDeletion(sequence)) {
                 putEntry(indexed, Entry.Kind.DELETION, sequence - 1, append.keyBytes(), EMPTY, null);
@@ -224,7 +222,7 @@ final class LogWriter {
                 indexed.markDeletion();
             }
         } catch (JournalFullException e) {
-            reject(append, e);
+            reject(append.receipt(), e);
             index.dropUnfinished(indexed);
         } catch (IOException e) {
             ReceiptNotifier.complete(append.receipt(), fail(e));

@@ -145,18 +145,15 @@ final class SpareSegment implements Closeable {
     }
 
     private StorageFile open() throws IOException {
-        var open = file;
-        if (open == null) {
-            open = storage.open(NAME);
-            file = open;
-            if (open.size() > size) {
+        if (file == null) {
+            file = storage.open(NAME);
+            if (file.size() > size) {
                 close();
                 storage.delete(NAME);
-                open = storage.open(NAME);
-                file = open;
+                file = storage.open(NAME);
             }
         }
-        return open;
+        return file;
     }
 
     /** Renames the completed spare into a segment. The next spare then starts empty. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An exclusive lock on a file, which excludes both other processes and other users in this process. */
-final class LockFile implements Closeable {
+record LockFile(FileChannel channel, Object identity) implements Closeable {
     /**
      * The directories in which this JVM holds a lock, identified independently of their paths. POSIX releases a lock as
      * soon as the process closes any descriptor of the file, so a locked file must not be opened again. The key is the
@@ -21,18 +21,10 @@ final class LockFile implements Closeable {
      */
     private static final Set<Object> LOCKED_HERE = new HashSet<>();
 
-    private final FileChannel channel;
-    private final Object identity;
-
-    private LockFile(FileChannel channel, Object identity) {
-        this.channel = channel;
-        this.identity = identity;
-    }
-
     /** Returns null if the lock is already held. */
     static @Nullable LockFile lock(Path directory, String name) throws IOException {
         synchronized (LOCKED_HERE) {
-            var identity = identity(directory);
+            var identity = identityOf(directory);
             if (LOCKED_HERE.contains(identity)) {
                 return null;
             }
@@ -54,7 +46,7 @@ final class LockFile implements Closeable {
         }
     }
 
-    private static Object identity(Path path) throws IOException {
+    private static Object identityOf(Path path) throws IOException {
         var key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return key == null ? path.toRealPath() : key;
     }

@@ -75,9 +75,8 @@ public final class JournalInspection implements Closeable {
         var files = new TreeMap<Long, StorageFile>();
         try {
             for (var name : storage.list()) {
-                long number = Segment.isSegment(name) ? Segment.number(name) : -1;
-                if (number > 0) {
-                    files.put(number, storage.open(Segment.name(number)));
+                if (Segment.isSegment(name)) {
+                    files.put(Segment.number(name), storage.open(name));
                 }
             }
             return new JournalInspection(files, new JournalAnalyzer(place, recoveryError).run(files, progress));

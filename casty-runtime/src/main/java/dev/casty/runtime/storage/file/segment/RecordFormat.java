@@ -139,13 +139,10 @@ public final class RecordFormat {
 
     /** Concatenates the pieces of a payload. */
     public static byte[] join(List<ByteBuffer> pieces) {
-        var bytes = new byte[pieces.stream().mapToInt(ByteBuffer::remaining).sum()];
-        int at = 0;
-        for (var each : pieces) {
-            each.get(each.position(), bytes, at, each.remaining());
-            at += each.remaining();
-        }
-        return bytes;
+        var joined = ByteBuffer.allocate(
+                pieces.stream().mapToInt(ByteBuffer::remaining).sum());
+        pieces.forEach(each -> joined.put(each.duplicate()));
+        return joined.array();
     }
 
     /** Writes an entry's body, leaving space for the header. */
