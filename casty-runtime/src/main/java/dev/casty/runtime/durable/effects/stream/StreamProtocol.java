@@ -14,6 +14,8 @@ import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Protocol;
 import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * The wire format of {@link EventRequest}s and their replies. They are sent as ordinary asks, so they are routed and
@@ -24,6 +26,13 @@ public final class StreamProtocol {
     public static final String WAIT_NAME = "(wait for events)";
 
     private static final String READ_NAME = "(read events)";
+
+    private static final Codec<Read> READ =
+            new ArrayCodec<>(4, StreamProtocol::writeRead, in -> new Read(LogPosition.read(in), in.unpackBoolean()));
+    private static final Codec<Wait> WAIT =
+            new ArrayCodec<>(2, StreamProtocol::writeWait, in -> new Wait(in.unpackString(), in.unpackLong()));
+    private static final Codec<EventPage> PAGE =
+            new ArrayCodec<>(17, StreamProtocol::writePage, StreamProtocol::readPage);
 
     /** The requests alone. */
     public static final Protocol REQUESTS = addTo(
@@ -46,85 +55,63 @@ public final class StreamProtocol {
                     known.replySignature(number));
         }
         messages.message(Read.class, EventPage.class).message(Wait.class, Boolean.class);
-        codecs.message(READ_NAME, new ReadCodec(), new PageCodec()).message(WAIT_NAME, new WaitCodec(), Codecs.BOOLEAN);
+        codecs.message(READ_NAME, READ, PAGE).message(WAIT_NAME, WAIT, Codecs.BOOLEAN);
         return new Protocol(messages.build(), codecs.build());
     }
 
-    private static void expectArray(int length, Unpacker in) {
-        int actual = in.unpackArrayHeader();
-        if (actual != length) {
-            throw new CodecException("expected an array of " + length + " values, but found " + actual);
-        }
+    private static void writeRead(Packer out, Read read) {
+        read.after().write(out);
+        out.packBoolean(read.createsActor());
     }
 
-    private static final class ReadCodec implements Codec<Read> {
-        private static final int LENGTH = 4;
-
-        @Override
-        public void write(Packer out, Read read) {
-            out.packArrayHeader(LENGTH);
-            read.after().write(out);
-            out.packBoolean(read.createsActor());
-        }
-
-        @Override
-        public Read read(Unpacker in) {
-            expectArray(LENGTH, in);
-            return new Read(LogPosition.read(in), in.unpackBoolean());
-        }
+    private static void writeWait(Packer out, Wait wait) {
+        out.packString(wait.path());
+        out.packLong(wait.watchId());
     }
 
-    private static final class WaitCodec implements Codec<Wait> {
-        private static final int LENGTH = 2;
-
-        @Override
-        public void write(Packer out, Wait wait) {
-            out.packArrayHeader(LENGTH);
-            out.packString(wait.path());
-            out.packLong(wait.watchId());
-        }
-
-        @Override
-        public Wait read(Unpacker in) {
-            expectArray(LENGTH, in);
-            return new Wait(in.unpackString(), in.unpackLong());
-        }
+    private static void writePage(Packer out, EventPage page) {
+        out.packArrayHeader(page.events().size());
+        StoredEvent.writeAll(page.events(), null, out);
+        page.incarnation().write(out);
+        out.packInt(page.keep());
+        page.from().write(out);
+        page.oldest().write(out);
+        page.newest().write(out);
+        WAIT.write(out, page.renewal());
     }
 
-    private static final class PageCodec implements Codec<EventPage> {
-        private static final int LENGTH = 17;
+    private static EventPage readPage(Unpacker in) {
+        var events = new ArrayList<StoredEvent>();
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            events.add(StoredEvent.read(in.unpackArrayHeader(), events.isEmpty() ? null : events.getLast(), in));
+        }
+        return new EventPage(
+                Incarnation.read(in),
+                in.unpackInt(),
+                LogPosition.read(in),
+                events,
+                LogPosition.read(in),
+                LogPosition.read(in),
+                WAIT.read(in),
+                false);
+    }
 
-        private final WaitCodec waits = new WaitCodec();
-
+    /** Encodes a value as an array of a fixed length, whose elements the two functions write and read. */
+    private record ArrayCodec<T>(int length, BiConsumer<Packer, T> writer, Function<Unpacker, T> reader)
+            implements Codec<T> {
         @Override
-        public void write(Packer out, EventPage page) {
-            out.packArrayHeader(LENGTH);
-            out.packArrayHeader(page.events().size());
-            StoredEvent.writeAll(page.events(), null, out);
-            page.incarnation().write(out);
-            out.packInt(page.keep());
-            page.from().write(out);
-            page.oldest().write(out);
-            page.newest().write(out);
-            waits.write(out, page.renewal());
+        public void write(Packer out, T value) {
+            out.packArrayHeader(length);
+            writer.accept(out, value);
         }
 
         @Override
-        public EventPage read(Unpacker in) {
-            expectArray(LENGTH, in);
-            var events = new ArrayList<StoredEvent>();
-            for (int left = in.unpackArrayHeader(); left > 0; left--) {
-                events.add(StoredEvent.read(in.unpackArrayHeader(), events.isEmpty() ? null : events.getLast(), in));
+        public T read(Unpacker in) {
+            int actual = in.unpackArrayHeader();
+            if (actual != length) {
+                throw new CodecException("expected an array of " + length + " values, but found " + actual);
             }
-            return new EventPage(
-                    Incarnation.read(in),
-                    in.unpackInt(),
-                    LogPosition.read(in),
-                    events,
-                    LogPosition.read(in),
-                    LogPosition.read(in),
-                    waits.read(in),
-                    false);
+            return reader.apply(in);
         }
     }
 }
