@@ -2,7 +2,6 @@ package dev.casty.runtime.operations;
 
 import dev.casty.Cancellable;
 import dev.casty.inspect.RepairResult;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.storage.journal.Scrubbing;
 import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +23,6 @@ final class Scrubber {
     private static final long POLL_MILLIS = 50;
     private static final String RUNNING = "running";
 
-    private final @Nullable OpenJournal journal;
     private final Scheduler scheduler;
     private final NodeStates states;
     private final Map<Step, CompletableFuture<String>> latest = new ConcurrentHashMap<>();
@@ -40,14 +37,13 @@ final class Scrubber {
         POLL_SCRUB
     }
 
-    Scrubber(@Nullable OpenJournal journal, Scheduler scheduler, NodeStates states) {
-        this.journal = journal;
+    Scrubber(Scheduler scheduler, NodeStates states) {
         this.scheduler = scheduler;
         this.states = states;
     }
 
     void start(NodeCalls calls) {
-        if (Scrubbing.isNeededBy(journal)) {
+        if (Scrubbing.isNeededBy(states.own())) {
             schedule(calls, FIRST_DELAY);
         }
     }
@@ -73,7 +69,7 @@ final class Scrubber {
         if (step == Step.PREPARE) {
             latest.put(Step.POLL_PREPARE, states.prepareScrub());
         } else if (step == Step.SCRUB) {
-            latest.put(Step.POLL_SCRUB, Scrubbing.scrub(journal).thenApply(any -> ""));
+            latest.put(Step.POLL_SCRUB, Scrubbing.scrub(states.own()).thenApply(any -> ""));
         }
         var result = latest.getOrDefault(pollOf(step), CompletableFuture.completedFuture("it has restarted"));
         return AdminWire.encode(

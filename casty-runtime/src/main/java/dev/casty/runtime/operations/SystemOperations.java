@@ -77,7 +77,7 @@ public final class SystemOperations implements Operations {
         states = new NodeStates(environment, journal, host);
         actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
         var index = new EffectIndex(actors);
-        scrubber = new Scrubber(journal, platform.scheduler(), states);
+        scrubber = new Scrubber(platform.scheduler(), states);
         local = new NodeOperations(actors, index, projections, scrubber);
         calls = new NodeCalls(node, local, host, steps);
         rewrites = new Rewrites(calls, actors, types);
@@ -205,7 +205,7 @@ public final class SystemOperations implements Operations {
 
     /** Returns a function that wakes a poller's batches of due actors, one batch at a time, within the memory budget. */
     public Function<List<String>, CompletableFuture<?>> paced(Consumer<String> wake) {
-        return new WakeUpPacer(actors, wake)::wakeAll;
+        return new WakeUpPacer(actors, steps, wake)::wakeAll;
     }
 
     public List<Figure> figures() {

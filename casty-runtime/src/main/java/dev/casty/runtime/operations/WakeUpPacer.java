@@ -16,24 +16,14 @@ import java.util.stream.IntStream;
  * size is estimated from a sample, whose reads also wait behind those of the previous group. Used by one poller, which
  * wakes one batch at a time.
  */
-final class WakeUpPacer {
+record WakeUpPacer(ActorAccess actors, AsyncSteps steps, Consumer<String> wake) {
     /** The stored states of one group take at most this fraction of the budget. */
     private static final int GROUPS_PER_BUDGET = 16;
 
     private static final int SAMPLE_SIZE = 4;
     private static final long CHECK_MILLIS = 10;
 
-    private final ActorAccess actors;
-    private final AsyncSteps steps;
-    private final Consumer<String> wake;
-
     private record DueActor(String key, String path) {}
-
-    WakeUpPacer(ActorAccess actors, Consumer<String> wake) {
-        this.actors = actors;
-        this.wake = wake;
-        steps = actors.steps();
-    }
 
     /** Wakes the actors with these journal keys. The next batch must wait for the returned future. */
     CompletableFuture<?> wakeAll(List<String> keys) {

@@ -84,19 +84,14 @@ public final class MessageListeners {
         var observed = new ObservedMessage(this, kind, receiver, message);
         var contexts = new @Nullable Object[listeners.length];
         for (int i = 0; i < listeners.length; i++) {
-            contexts[i] = headers.isEmpty() ? null : read(listeners[i], headers);
+            try {
+                contexts[i] = headers.isEmpty() ? null : listeners[i].read(headers);
+            } catch (Throwable e) {
+                errorLog.add(listeners[i], e);
+            }
         }
         observed.context(listeners.length == 1 ? contexts[0] : contexts);
         return observed;
-    }
-
-    private @Nullable Object read(MessageListener listener, Map<String, String> headers) {
-        try {
-            return listener.read(headers);
-        } catch (Throwable e) {
-            errorLog.add(listener, e);
-            return null;
-        }
     }
 
     /** Serializes the contexts of all listeners as headers. */
@@ -106,7 +101,7 @@ public final class MessageListeners {
         }
         var headers = new PropagationHeaders();
         for (int i = 0; i < listeners.length; i++) {
-            var own = listeners.length == 1 ? context : partOf(context, i);
+            var own = partOf(context, i);
             try {
                 headers.add(own == null ? Map.of() : listeners[i].write(own));
             } catch (Throwable e) {
@@ -141,7 +136,7 @@ public final class MessageListeners {
     void ended(ObservedMessage message, @Nullable Object running, @Nullable Throwable failure) {
         for (int i = listeners.length - 1; i >= 0; i--) {
             try {
-                listeners[i].ended(message, listeners.length == 1 ? running : partOf(running, i), failure);
+                listeners[i].ended(message, partOf(running, i), failure);
             } catch (Throwable e) {
                 errorLog.add(listeners[i], e);
             }
@@ -151,7 +146,7 @@ public final class MessageListeners {
     void refused(ObservedMessage ask, @Nullable Object running, Throwable cause) {
         for (int i = 0; i < listeners.length; i++) {
             try {
-                listeners[i].refused(ask, listeners.length == 1 ? running : partOf(running, i), cause);
+                listeners[i].refused(ask, partOf(running, i), cause);
             } catch (Throwable e) {
                 errorLog.add(listeners[i], e);
             }
@@ -161,15 +156,15 @@ public final class MessageListeners {
     void answered(ObservedMessage ask, @Nullable Object context, long nanos, @Nullable Throwable failure) {
         for (int i = 0; i < listeners.length; i++) {
             try {
-                listeners[i].answered(ask, listeners.length == 1 ? context : partOf(context, i), nanos, failure);
+                listeners[i].answered(ask, partOf(context, i), nanos, failure);
             } catch (Throwable e) {
                 errorLog.add(listeners[i], e);
             }
         }
     }
 
-    /** Returns one listener's element of a combined context. */
-    private static @Nullable Object partOf(@Nullable Object all, int listener) {
-        return all instanceof Object[] each ? each[listener] : null;
+    /** Returns one listener's element of a combined context. A sole listener's context is not wrapped. */
+    private @Nullable Object partOf(@Nullable Object all, int listener) {
+        return listeners.length == 1 ? all : all instanceof Object[] each ? each[listener] : null;
     }
 }

@@ -21,14 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> the actor's class
  */
-final class ChangeDetector<A> {
-    private final TrackedState<A> state;
-    private final BooleanSupplier hasLegacyPeers;
-
-    ChangeDetector(TrackedState<A> state, BooleanSupplier hasLegacyPeers) {
-        this.hasLegacyPeers = hasLegacyPeers;
-        this.state = state;
-    }
+record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) {
 
     /** See {@link StateTracker#changes}. */
     @Nullable

@@ -98,13 +98,9 @@ final class StateLoader<A> {
     }
 
     private void loadField(String name, byte[] value, EntrySignatures values) {
-        if (state.migration != null) {
-            state.migration.load(name, value, values);
-            return;
-        }
         int number = type.numberOf(name);
-        if (number < 0) {
-            other(name).load(value, Signatures.UNKNOWN, values);
+        if (number < 0 || state.migration != null) {
+            untracked(name).load(value, number < 0 ? Signatures.UNKNOWN : type.signature(number), values);
         } else {
             var field = state.fields.get(number);
             field.load(value);
@@ -112,8 +108,10 @@ final class StateLoader<A> {
         }
     }
 
-    private StoredField other(String name) {
-        return others.computeIfAbsent(name, any -> new StoredField());
+    /** Returns the holder of a field that no tracker takes yet, because it may be migrated or the class lacks it. */
+    private StoredField untracked(String name) {
+        var fields = state.migration == null ? others : state.migration.fields();
+        return fields.computeIfAbsent(name, any -> new StoredField());
     }
 
     /** Loads the edits of collections, and returns the entry's signatures with any that are stored among them. */
@@ -123,12 +121,10 @@ final class StateLoader<A> {
             var name = in.unpackKey();
             if (name.equals(EntryWriter.SIGNATURES)) {
                 signatures = signatures.and(in.unpackString());
-            } else if (state.migration != null) {
-                state.migration.loadEdits(name, value(in, entry));
-            } else if (type.numberOf(name) >= 0) {
+            } else if (state.migration == null && type.numberOf(name) >= 0) {
                 state.fields.get(type.numberOf(name)).loadEdits(value(in, entry));
             } else {
-                other(name).edits.add(value(in, entry));
+                untracked(name).edits.add(value(in, entry));
             }
         }
         return signatures;

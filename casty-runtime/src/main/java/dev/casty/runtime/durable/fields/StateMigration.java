@@ -47,16 +47,6 @@ final class StateMigration implements StoredFields {
         this.encoder = encoder;
     }
 
-    void load(String name, byte[] value, EntrySignatures signatures) {
-        int number = type.numberOf(name);
-        fields.computeIfAbsent(name, any -> new StoredField())
-                .load(value, number < 0 ? Signatures.UNKNOWN : type.signature(number), signatures);
-    }
-
-    void loadEdits(String name, byte[] edits) {
-        fields.computeIfAbsent(name, any -> new StoredField()).edits.add(edits);
-    }
-
     void loadVersion(int version) {
         storedVersion = version;
     }

@@ -7,7 +7,6 @@ import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -18,14 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> the actor's class
  */
-final class StateSnapshots<A> {
-    private final TrackedState<A> state;
-    private final StateType<A> type;
-
-    StateSnapshots(TrackedState<A> state) {
-        this.state = state;
-        type = state.type;
-    }
+record StateSnapshots<A>(TrackedState<A> state) {
 
     /** See {@link StateTracker#snapshot}. */
     Supplier<byte[]> capture(A actor) {
@@ -45,6 +37,7 @@ final class StateSnapshots<A> {
     }
 
     private byte[] storedSnapshot(A actor) {
+        var type = state.type;
         var stored = state.reversion == null
                 ? new TreeMap<>(state.unknown.fields())
                 : state.reversion.takeFields(state.fields, actor, state.unknown);
@@ -65,12 +58,8 @@ final class StateSnapshots<A> {
 
     /** Whether the class was compiled by a version of Casty that generates signatures. */
     private boolean hasSignatures() {
-        for (var each : state.fields) {
-            if (!each.signature().equals(Signatures.UNKNOWN)) {
-                return true;
-            }
-        }
-        return !type.behaviorSignature().equals(Signatures.UNKNOWN);
+        return state.fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN))
+                || !state.type.behaviorSignature().equals(Signatures.UNKNOWN);
     }
 
     private byte[] encode(@Nullable Copy[] copies, byte[] stack, @Nullable PartChanges partValues) {

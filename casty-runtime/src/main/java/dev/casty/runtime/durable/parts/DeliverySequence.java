@@ -149,15 +149,11 @@ public final class DeliverySequence {
     }
 
     void deadLetter(long number, String reason) {
-        for (var entries = pending.iterator(); entries.hasNext(); ) {
-            var entry = entries.next();
-            if (entry.number() == number) {
-                entries.remove();
-                pendingBytes -= entry.size();
-                deadLetters.add(new DeadLetter(entry, reason));
-                return;
-            }
-        }
+        findPending(number).ifPresent(entry -> {
+            pending.remove(entry);
+            pendingBytes -= entry.size();
+            deadLetters.add(new DeadLetter(entry, reason));
+        });
     }
 
     /** Moves a dead letter to the end of the pending deliveries. Does nothing in an older replica that lacks it. */

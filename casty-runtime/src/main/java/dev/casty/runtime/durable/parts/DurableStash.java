@@ -159,6 +159,6 @@ public final class DurableStash implements StatePart {
     /** Returns zero (immediately) unless empty, because the actor may have unstashed a message just before it ended. */
     @Override
     public long wakeMillis() {
-        return items.size() > removed.size() ? 0 : WakeTime.NEVER;
+        return isEmpty() ? WakeTime.NEVER : 0;
     }
 }

@@ -145,13 +145,7 @@ abstract class KeyedPart<V> implements StatePart {
     @Override
     public final byte @Nullable [] snapshot(StateEncoder encoder) {
         snapshotTaken();
-        if (values.isEmpty()) {
-            return null;
-        }
-        return encoder.encode(out -> {
-            out.packArrayHeader(values.size());
-            values.forEach((key, value) -> writeElement(key, value, out));
-        });
+        return encoder.encodeAll(values.entrySet(), (each, out) -> writeElement(each.getKey(), each.getValue(), out));
     }
 
     private byte[] encode(Set<String> keys, StateEncoder encoder) {

@@ -12,20 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The form is remembered for as long as the message is reachable. It belongs to the instance, because an equal message
  * that a handler has created never had those components.
+ *
+ * @param signature the signature of the release that wrote the message
  */
-public final class OriginalForm {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record OriginalForm(byte[] bytes, String signature, UnknownComponents components) {
     private static final Map<WeakIdentityKey, OriginalForm> FORMS = new ConcurrentHashMap<>();
     private static final ReferenceQueue<Object> UNREACHABLE = new ReferenceQueue<>();
-
-    private final byte[] bytes;
-    private final String signature;
-    private final UnknownComponents components;
-
-    private OriginalForm(byte[] bytes, String signature, UnknownComponents components) {
-        this.bytes = bytes;
-        this.signature = signature;
-        this.components = components;
-    }
 
     static void remember(Object message, byte[] bytes, String signature, UnknownComponents components) {
         forgetUnreachable();
@@ -45,11 +38,6 @@ public final class OriginalForm {
         for (Reference<?> each = UNREACHABLE.poll(); each != null; each = UNREACHABLE.poll()) {
             FORMS.remove((WeakIdentityKey) each);
         }
-    }
-
-    /** Returns the signature of the release that wrote the message. */
-    public String signature() {
-        return signature;
     }
 
     /** Returns the name of one of the unknown components. */

@@ -43,7 +43,7 @@ abstract class IndexTrackedCollection<E, C extends SequencedCollection<E>> exten
 
     @Override
     public Iterator<E> iterator() {
-        return IndexTrackingIterator.ascending(this, delegate.iterator());
+        return new IndexTrackingIterator<>(this, delegate.iterator(), /* descending= */ false);
     }
 
     @Override

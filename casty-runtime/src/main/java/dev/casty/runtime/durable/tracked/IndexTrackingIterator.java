@@ -10,19 +10,11 @@ final class IndexTrackingIterator<E> implements Iterator<E> {
     private int next;
     private int last;
 
-    private IndexTrackingIterator(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate, boolean descending) {
+    IndexTrackingIterator(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate, boolean descending) {
         this.collection = collection;
         this.delegate = delegate;
         this.descending = descending;
         this.next = descending ? collection.size() - 1 : 0;
-    }
-
-    static <E> Iterator<E> ascending(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate) {
-        return new IndexTrackingIterator<>(collection, delegate, false);
-    }
-
-    static <E> Iterator<E> descending(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate) {
-        return new IndexTrackingIterator<>(collection, delegate, true);
     }
 
     @Override

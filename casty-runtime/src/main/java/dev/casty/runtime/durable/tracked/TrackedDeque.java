@@ -120,7 +120,7 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
 
     @Override
     public Iterator<E> descendingIterator() {
-        return IndexTrackingIterator.descending(this, delegate.descendingIterator());
+        return new IndexTrackingIterator<>(this, delegate.descendingIterator(), /* descending= */ true);
     }
 
     // ---- adding
