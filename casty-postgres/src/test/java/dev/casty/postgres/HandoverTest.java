@@ -184,6 +184,30 @@ class HandoverTest {
     }
 
     @Test
+    void aTransactionHoldsNoActorWhileAnotherParticipantIsBusyInTheOtherInstance() {
+        try (var old = start();
+                var next = start();
+                var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            var hasBegun = new CompletableFuture<Boolean>();
+            var mayEnd = new CompletableFuture<Boolean>();
+            PurseRef.of(old, 2).send(new Purse.Run(() -> {
+                hasBegun.complete(true);
+                mayEnd.join();
+            }));
+            hasBegun.join();
+            var purses = List.of(PurseRef.of(next, 1), PurseRef.of(next, 2));
+            var transaction = callers.submit(() -> next.transaction(purses)
+                    .run(tx -> purses.forEach(each -> each.within(tx).ask(new Purse.Credit(10)))));
+
+            List.of(next, old, next, old).forEach(each -> credit(each, 1, 1));
+            mayEnd.complete(true);
+
+            assertThat(transaction).succeedsWithin(Eventually.LIMIT);
+            assertThat(List.of(balance(old, 1), balance(old, 2))).containsExactly(14L, 11L);
+        }
+    }
+
+    @Test
     void aChildHandlesItsMessagesBeforeItsOutdatedParentRestarts() {
         try (var old = start();
                 var next = start()) {

@@ -42,7 +42,7 @@ public final class Handover {
     private static final long DRAIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** Gives the actors that have asked for the lease time to use it. */
-    private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
     /** A process that is slow, as it is after its start, gets up to this long for that. */
     private static final long MAX_RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -87,6 +87,8 @@ public final class Handover {
     private enum Phase {
         WAITING,
         HOLDING,
+        /** Actors still run, so that those that wait for each other can finish. */
+        ENDING,
         YIELDING
     }
 
@@ -153,7 +155,7 @@ public final class Handover {
 
     /** Returns the time until {@link #tick} is due. */
     public long pauseNanos() {
-        if (phase == Phase.YIELDING) {
+        if (phase == Phase.ENDING || phase == Phase.YIELDING) {
             return DRAIN_POLL_NANOS;
         }
         boolean isAlone = phase == Phase.HOLDING && roster.duties() == null;
@@ -210,6 +212,7 @@ public final class Handover {
         switch (phase) {
             case WAITING -> takeIfOffered(connection);
             case HOLDING -> beginYieldIfAsked(connection);
+            case ENDING -> stopTurnsIfQuiet();
             case YIELDING -> yieldIfDrained(connection, entries);
         }
         return true;
@@ -278,6 +281,13 @@ public final class Handover {
         long minNanos = tenure.hasResumingActors() ? MAX_RESUMPTION_NANOS : MIN_TENURE_NANOS;
         if (asker.isPresent() && System.nanoTime() - phaseSince >= minNanos) {
             heir = asker.get().id();
+            tenure.announceYield();
+            enter(Phase.ENDING);
+        }
+    }
+
+    private void stopTurnsIfQuiet() {
+        if (tenure.turns().isEmpty() || System.nanoTime() - phaseSince > MAX_TURN_WAIT_NANOS) {
             tenure.beginYield();
             enter(Phase.YIELDING);
         }

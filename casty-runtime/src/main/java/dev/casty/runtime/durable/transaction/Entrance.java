@@ -7,6 +7,7 @@ import dev.casty.runtime.durable.transaction.StartQueue.Ticket;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +42,12 @@ final class Entrance {
     /** Requests the hold of a participant, once the transaction may start. Blocks. */
     StepResult acquire(String path, Supplier<StepResult> request) {
         var queue = transactions.starts;
+        boolean isFirst = ticket == null;
         if (ticket == null) {
             ticket = queue.arrive(
                     queuesForAll || queue.isOverloaded() ? paths : List.of(path), deadlineNanos, isForRetriedHandler());
         }
-        if (!transactions.holds().waits.await(ticket.start, deadlineNanos)) {
+        if (!transactions.holds().waits.await(ticket.start, deadlineNanos) || isFirst && !awaitLease()) {
             return Thread.currentThread().isInterrupted()
                     ? new Failed(Kind.PERMANENT, "the thread was interrupted while it waited for " + path, null)
                     : new Failed(
@@ -59,6 +61,20 @@ final class Entrance {
             return request.get();
         } finally {
             queue.acquiring(ticket, path, -1);
+        }
+    }
+
+    private boolean awaitLease() {
+        var tenure = transactions.tenure;
+        if (tenure == null) {
+            return true;
+        }
+        var admitted = new CompletableFuture<Boolean>();
+        tenure.requestAll(this, paths, () -> admitted.complete(true));
+        try {
+            return transactions.holds().waits.await(admitted, deadlineNanos);
+        } finally {
+            tenure.forget(this);
         }
     }
 

@@ -15,7 +15,9 @@ import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.tenure.SequenceConflictException;
+import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.Figure;
@@ -46,6 +48,9 @@ public final class Transactions {
     private static final double NANOS_PER_SECOND = 1e9;
 
     final StartQueue starts;
+
+    /** Null unless instances take turns at the journal. */
+    final @Nullable Tenure tenure;
 
     private final Holds holds;
     private final Platform platform;
@@ -83,6 +88,7 @@ public final class Transactions {
             Function<String, Surroundings> surroundings) {
         this.platform = platform;
         this.ownJournal = ownJournal;
+        tenure = ReadModels.tenureOf(ownJournal);
         this.host = host;
         holds = new Holds(node, system, new Waits(platform), host, surroundings);
         starts = new StartQueue(holds.waits);

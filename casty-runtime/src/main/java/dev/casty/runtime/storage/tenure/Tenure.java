@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class Tenure {
     private volatile Set<Integer> excluded = Set.of();
     private volatile Set<Integer> busyElsewhere = Set.of();
     private volatile long current = NONE;
+    private volatile boolean isEnding;
     private volatile boolean isYielding;
     private volatile long expiryNanos;
     private volatile boolean isClosed;
@@ -53,7 +55,7 @@ public final class Tenure {
         OTHER_INSTANCES
     }
 
-    private record Waiter(String path, Runnable wakeUp) {}
+    private record Waiter(BooleanSupplier isAdmitted, Runnable wakeUp) {}
 
     /** Why an actor stays busy between its turns. */
     public enum Pin {
@@ -162,13 +164,24 @@ public final class Tenure {
 
     /** Asks for the lease. The task must not block, and runs once when the actor is admitted or the journal has stopped. */
     public void request(Object key, String path, Runnable wakeUp) {
-        var waiter = new Waiter(path, wakeUp);
+        add(key, new Waiter(() -> admission(key, path) != NONE, wakeUp));
+    }
+
+    /**
+     * Like {@link #request}, for a transaction, which must not begin unless it can get all of its actors. It would otherwise keep the first ones
+     * from every instance while it waits. {@link #forget} must follow.
+     */
+    public void requestAll(Object key, List<String> paths, Runnable wakeUp) {
+        add(key, new Waiter(() -> !isEnding && paths.stream().allMatch(each -> admission(key, each) != NONE), wakeUp));
+    }
+
+    private void add(Object key, Waiter waiter) {
         waiters.put(key, waiter);
         wakeIfAdmitted(key, waiter);
     }
 
     private void wakeIfAdmitted(Object key, Waiter waiter) {
-        if ((isClosed || admission(key, waiter.path()) != NONE) && waiters.remove(key, waiter)) {
+        if ((isClosed || waiter.isAdmitted().getAsBoolean()) && waiters.remove(key, waiter)) {
             waiter.wakeUp().run();
         }
     }
@@ -241,7 +254,7 @@ public final class Tenure {
 
     private void wakeAdmitted() {
         waiters.forEach((key, waiter) -> {
-            if (admission(key, waiter.path()) != NONE) {
+            if (waiter.isAdmitted().getAsBoolean()) {
                 resuming.add(key);
             }
             wakeIfAdmitted(key, waiter);
@@ -253,9 +266,15 @@ public final class Tenure {
         last += othersHaveWritten || last == NONE ? 1 : 0;
         resuming.clear();
         current = last;
+        isEnding = false;
         isYielding = false;
         wakeAdmitted();
         listener.accept(Change.BEGUN);
+    }
+
+    /** Keeps further transactions out. */
+    public void announceYield() {
+        isEnding = true;
     }
 
     /** Keeps further turns out. */
