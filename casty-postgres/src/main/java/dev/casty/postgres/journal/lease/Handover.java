@@ -45,7 +45,7 @@ public final class Handover {
     private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
     /** A process that is slow, as it is after its start, gets up to this long for that. */
-    private static final long MAX_RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_RESUMPTION_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 
     /** A turn that takes longer is announced to the next holder, which then leaves that actor alone. */
     private static final long MAX_TURN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -278,8 +278,7 @@ public final class Handover {
 
     private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
         var asker = roster.heirAmong(observeOthers(connection));
-        long minNanos = tenure.hasResumingActors() ? MAX_RESUMPTION_NANOS : MIN_TENURE_NANOS;
-        if (asker.isPresent() && System.nanoTime() - phaseSince >= minNanos) {
+        if (asker.isPresent() && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
             heir = asker.get().id();
             tenure.announceYield();
             enter(Phase.ENDING);
@@ -287,7 +286,8 @@ public final class Handover {
     }
 
     private void stopTurnsIfQuiet() {
-        if (tenure.turns().isEmpty() || System.nanoTime() - phaseSince > MAX_TURN_WAIT_NANOS) {
+        long patience = tenure.isInUse() ? MAX_RESUMPTION_NANOS : tenure.turns().isEmpty() ? 0 : MAX_TURN_WAIT_NANOS;
+        if (System.nanoTime() - phaseSince >= patience) {
             tenure.beginYield();
             enter(Phase.YIELDING);
         }

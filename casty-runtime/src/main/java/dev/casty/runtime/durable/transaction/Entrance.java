@@ -71,14 +71,13 @@ final class Entrance {
         }
         var admitted = new CompletableFuture<Boolean>();
         tenure.requestAll(this, paths, () -> admitted.complete(true));
-        try {
-            return transactions.holds().waits.await(admitted, deadlineNanos);
-        } finally {
-            tenure.forget(this);
-        }
+        return transactions.holds().waits.await(admitted, deadlineNanos);
     }
 
     void leave(boolean isCommitted) {
+        if (transactions.tenure != null) {
+            transactions.tenure.forget(this);
+        }
         if (ticket != null) {
             transactions.starts.leave(ticket, timeoutNanos, isCommitted);
         }

@@ -34,7 +34,7 @@ public final class Tenure {
     private final Map<Object, Waiter> waiters = new ConcurrentHashMap<>();
     private final Map<Object, Runnable> endWatchers = new ConcurrentHashMap<>();
 
-    /** The actors that have waited for this tenure, and have yet to use it. */
+    /** The actors that have waited for this tenure, and have yet to use it, and the running transactions. */
     private final Set<Object> resuming = ConcurrentHashMap.newKeySet();
 
     private volatile Set<Integer> excluded = Set.of();
@@ -169,10 +169,13 @@ public final class Tenure {
 
     /**
      * Like {@link #request}, for a transaction, which must not begin unless it can get all of its actors. It would otherwise keep the first ones
-     * from every instance while it waits. {@link #forget} must follow.
+     * from every instance while it waits. {@link #forget} must follow its end.
      */
     public void requestAll(Object key, List<String> paths, Runnable wakeUp) {
-        add(key, new Waiter(() -> !isEnding && paths.stream().allMatch(each -> admission(key, each) != NONE), wakeUp));
+        add(key, new Waiter(() -> !isEnding && paths.stream().allMatch(each -> admission(key, each) != NONE), () -> {
+            resuming.add(key);
+            wakeUp.run();
+        }));
     }
 
     private void add(Object key, Waiter waiter) {
@@ -230,8 +233,8 @@ public final class Tenure {
         wakeAdmitted();
     }
 
-    /** Whether an actor that has asked for this tenure has yet to use it. */
-    public boolean hasResumingActors() {
+    /** Whether an actor or a transaction that has asked for this tenure still needs it. */
+    public boolean isInUse() {
         return !resuming.isEmpty();
     }
 

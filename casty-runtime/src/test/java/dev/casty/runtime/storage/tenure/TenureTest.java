@@ -68,10 +68,10 @@ class TenureTest {
         tenure.exclude(Set.of("/busy".hashCode()), Set.of());
 
         tenure.begin(true);
-        assertThat(tenure.hasResumingActors()).isTrue();
+        assertThat(tenure.isInUse()).isTrue();
 
         tenure.resumed(guard);
-        assertThat(tenure.hasResumingActors()).isFalse();
+        assertThat(tenure.isInUse()).isFalse();
         assertThat(wakeUps).hasValue(1);
     }
 }
