@@ -37,6 +37,9 @@ module dev.casty {
             dev.casty.postgres;
     exports dev.casty.runtime.actor.telemetry to
             dev.casty.cluster;
+    exports dev.casty.runtime.classfile to
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.dispatch to
             dev.casty.cluster,
             dev.casty.testkit;

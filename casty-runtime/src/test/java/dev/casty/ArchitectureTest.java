@@ -70,7 +70,7 @@ class ArchitectureTest {
             "system", Set.of("actor", "storage", "durable", "cell", "readmodel", "operations"));
 
     /** The clocks and threads, which every group may use. */
-    private static final Set<String> FOUNDATION = Set.of("time", "dispatch");
+    private static final Set<String> FOUNDATION = Set.of("time", "dispatch", "classfile");
 
     /** A row of the architecture page's table of groups, whose last column has the subpackages. */
     private static final Pattern GROUP_ROW = Pattern.compile("\\| `runtime\\.(\\w+)` \\|.*\\|(.*)\\|");

@@ -1,13 +1,7 @@
 package dev.casty.postgres.readmodel;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import dev.casty.runtime.classfile.ClassFile;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -43,10 +37,12 @@ final class TransactionScopedSql {
     /** Returns a description of the first match, such as {@code "shop.Revenue uses SET LOCAL"}. */
     static Optional<String> findIn(Class<?> projection) {
         var own = projection.getName().replace('.', '/');
-        return Stream.concat(Stream.of(own), ConstantPool.read(projection, own).calledClasses().stream())
+        var called = read(projection, own).flatMap(ClassFile::calledMethods).map(ClassFile.MethodRef::owner);
+        return Stream.concat(Stream.of(own), called)
                 .distinct()
                 .filter(name -> organization(name).equals(organization(own)))
-                .flatMap(name -> ConstantPool.read(projection, name).texts().stream()
+                .flatMap(name -> read(projection, name)
+                        .flatMap(ClassFile::texts)
                         .flatMap(TransactionScopedSql::matches)
                         .map(match -> name.replace('/', '.') + " uses " + match))
                 .findFirst();
@@ -63,56 +59,13 @@ final class TransactionScopedSql {
         return matcher.lookingAt() ? matcher.group() : "";
     }
 
-    /**
-     * The part of a class file that has its constants (JVMS §4.4).
-     *
-     * @param texts the strings in the code and in the annotations, and all names
-     */
-    private record ConstantPool(List<String> texts, List<String> calledClasses) {
-        private static final ConstantPool EMPTY = new ConstantPool(List.of(), List.of());
-        private static final int HEADER_BYTES = 8;
-
-        /** Returns an empty pool for a class without a readable file. */
-        static ConstantPool read(Class<?> origin, String internalName) {
-            try (var file = origin.getResourceAsStream("/" + internalName + ".class")) {
-                return file == null ? EMPTY : parse(new DataInputStream(new BufferedInputStream(file)));
-            } catch (IOException e) {
-                LoggerFactory.getLogger(origin).debug("The class file of {} can't be read", internalName, e);
-                return EMPTY;
-            }
-        }
-
-        private static ConstantPool parse(DataInputStream in) throws IOException {
-            Map<Integer, String> texts = new HashMap<>();
-            Map<Integer, Integer> classNames = new HashMap<>();
-            var owners = new ArrayList<Integer>();
-            in.skipNBytes(HEADER_BYTES);
-            int count = in.readUnsignedShort();
-            int index = 1;
-            while (index < count) {
-                int tag = in.readUnsignedByte();
-                switch (tag) {
-                    case 1 -> texts.put(index, in.readUTF()); // Utf8
-                    case 7 -> classNames.put(index, in.readUnsignedShort()); // Class
-                    case 10, 11 -> { // Methodref, InterfaceMethodref
-                        owners.add(in.readUnsignedShort());
-                        in.skipNBytes(2);
-                    }
-                    case 8, 16, 19, 20 -> in.skipNBytes(2);
-                    case 15 -> in.skipNBytes(3);
-                    case 3, 4, 9, 12, 17, 18 -> in.skipNBytes(4);
-                    case 5, 6 -> in.skipNBytes(8);
-                    default -> throw new IOException("unknown constant pool tag " + tag);
-                }
-                index += tag == 5 || tag == 6 ? 2 : 1; // a long or a double takes two entries
-            }
-            return new ConstantPool(
-                    List.copyOf(texts.values()),
-                    owners.stream()
-                            .map(classNames::get)
-                            .map(texts::get)
-                            .filter(Objects::nonNull)
-                            .toList());
+    /** Returns nothing for a class without a readable file. */
+    private static Stream<ClassFile> read(Class<?> origin, String internalName) {
+        try {
+            return ClassFile.read(origin, internalName).stream();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(origin).debug("The class file of {} can't be read", internalName, e);
+            return Stream.empty();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.testkit.nondeterminism;
 
-import dev.casty.testkit.nondeterminism.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.ClassFile;
+import dev.casty.runtime.classfile.ClassFile.MethodRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +65,8 @@ public final class NondeterminismScanner {
         var found = new ArrayList<String>();
         for (var type = actor; type != null && type.getClassLoader() != null; type = type.getSuperclass()) {
             Stream.concat(Stream.of(type), Stream.of(type.getDeclaredClasses()))
-                    .flatMap(each -> ClassFile.of(each).map(ClassFile::calledMethods).orElse(List.of()).stream())
+                    .flatMap(each -> ClassFile.of(each).stream())
+                    .flatMap(ClassFile::calledMethods)
                     .distinct()
                     .forEach(call -> add(actor, call, found));
         }

@@ -1,7 +1,7 @@
 package dev.casty.testkit.trace;
 
 import dev.casty.ActorRef;
-import dev.casty.testkit.nondeterminism.ClassFile;
+import dev.casty.runtime.classfile.ClassFile;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -65,8 +65,9 @@ final class SensitiveTypes {
     }
 
     private static boolean declares(ClassFile file, Class<?> type, Set<Class<?>> visited) {
-        return file.hasText(ANNOTATION)
-                || file.instanceFieldTypes().stream()
+        return file.texts().anyMatch(ANNOTATION::equals)
+                || file.instanceFields()
+                        .map(ClassFile.Member::signature)
                         .filter(signature -> !ADDRESS.matcher(signature).lookingAt())
                         .flatMap(signature -> CLASS_NAME.matcher(signature).results())
                         .flatMap(name -> load(name.group(1), type).stream())
