@@ -6,7 +6,6 @@ import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalView;
-import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
@@ -50,8 +49,8 @@ public record DeadLetterCommand(EditTarget target, String path, String id, Actio
     }
 
     private byte[] payload(JournalView view, StoredActor actor) throws IOException {
-        var state = new ActorState();
-        var result = ReplayResult.replay(view, actor, state);
+        var result = ReplayResult.replay(view, actor);
+        var state = result.state();
         if (!result.isComplete()) {
             throw new UsageException(action.failurePrefix + ": the state of " + Text.printable(path)
                     + " can't be read: " + result.reason());

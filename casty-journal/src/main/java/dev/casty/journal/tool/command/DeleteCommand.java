@@ -8,7 +8,6 @@ import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.JournalView;
-import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
@@ -66,8 +65,7 @@ public record DeleteCommand(EditTarget target, String path, boolean confirmed, b
         var actors = new StoredActors(view, target.first());
         var actor = actors.get(path);
         var key = actor.key();
-        if (key.isDeleted()
-                || ReplayResult.replay(view, actor, new ActorState()).isDeleted()) {
+        if (key.isDeleted() || ReplayResult.replay(view, actor).isDeleted()) {
             throw new UsageException("the state of " + Text.printable(path) + " was already deleted, by entry "
                     + Text.number(key.sequence()));
         } else if (!confirmed) {

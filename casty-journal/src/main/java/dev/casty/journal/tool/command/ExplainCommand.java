@@ -4,7 +4,6 @@ import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.DirectoryLocation;
 import dev.casty.journal.tool.location.DirectoryView;
-import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActors;
 import dev.casty.runtime.storage.file.offline.JournalReport;
@@ -62,7 +61,7 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         out.println("This journal is whole.");
         view.printTornTail(out);
         for (var actor : new StoredActors(view, directory).all()) {
-            var result = ReplayResult.replay(view, actor, new ActorState());
+            var result = ReplayResult.replay(view, actor);
             if (!result.isComplete()) {
                 out.println(Text.printable(actor.path()) + " can't be recovered: entry "
                         + Text.number(result.failedSequence())

@@ -27,11 +27,10 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
         try (var view = location.inspect()) {
             var actors = new StoredActors(view, location);
             var actor = actors.get(path);
-            var state = new ActorState();
-            var result = ReplayResult.replay(view, actor, state);
+            var result = ReplayResult.replay(view, actor);
             check(actor, result);
             var requests = view.requests(actor.key().key(), OfflineRequests.MAX_IDS);
-            write(text(actor, state, requests));
+            write(text(actor, result.state(), requests));
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
                     + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
                     + ". Later changes by a running system are not included");

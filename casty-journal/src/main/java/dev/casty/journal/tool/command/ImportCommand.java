@@ -85,10 +85,9 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         var actors = new StoredActors(view, location);
         if (actors.has(path)) {
             var actor = actors.get(path);
-            var before = new ActorState();
-            var result = ReplayResult.replay(view, actor, before);
+            var result = ReplayResult.replay(view, actor);
             if (!actor.key().isDeleted() && !result.isDeleted()) {
-                check(actor, before, exported);
+                check(actor, result.state(), exported);
                 return actor;
             }
             if (actor.form() == PlainForm.INSTANCE) {

@@ -20,8 +20,7 @@ public record ListDeadLettersCommand(JournalLocation location) implements Comman
         try (var view = location.inspect()) {
             var found = new AtomicLong();
             new StoredActors(view, location).forEach(actor -> {
-                var state = new ActorState();
-                ReplayResult.replay(view, actor, state);
+                var state = ReplayResult.replay(view, actor).state();
                 var letters = letters(actor, state, out);
                 letters.forEach(each -> print(actor, each, out));
                 found.addAndGet(letters.size());

@@ -48,8 +48,8 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
     private void show(JournalView view, StoredActor actor, PrintStream out) throws IOException {
         var key = actor.key();
         out.println("actor: " + Text.printable(actor.path()));
-        var state = new ActorState();
-        var result = ReplayResult.replay(view, actor, state);
+        var result = ReplayResult.replay(view, actor);
+        var state = result.state();
         if (key.isDeleted() || result.isDeleted()) {
             out.println("deleted, by entry " + Text.number(key.sequence()));
             return;

@@ -3,7 +3,6 @@ package dev.casty.journal.tool.command;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.DatabaseLocation;
-import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActors;
 import java.io.IOException;
@@ -30,7 +29,7 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
             actors.forEach(actor -> {
                 if (!actor.key().state().isEmpty()
                         && !broken.containsKey(actor.key().key())) {
-                    var result = ReplayResult.replay(view, actor, new ActorState());
+                    var result = ReplayResult.replay(view, actor);
                     if (!result.isComplete()) {
                         broken.put(
                                 actor.key().key(),

@@ -19,6 +19,7 @@ import dev.casty.runtime.durable.tracked.RawEdits;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import io.netty.buffer.Unpooled;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,37 +115,51 @@ public final class ActorState {
      * @throws CodecException if the base value of a field is lost
      */
     public byte[] snapshot() {
-        var snapshot = new SnapshotBuilder();
+        var values = new ArrayList<MapItem>();
+        var edits = new ArrayList<MapItem>();
         if (!state.type().isEmpty()) {
-            snapshot.put(TYPE, state.type());
+            values.add(MapItem.ofString(TYPE, state.type()));
         }
         var fields = state.fields();
         if (state.hasSignatures()) {
             var names = Stream.concat(
                     fields.stream(), state.hasBehaviors() ? Stream.of(StoredState.BEHAVIORS) : Stream.empty());
             var all = JoinedSignatures.of(names.map(state::signature).toList());
+            // With a saved state, versions that predate signatures must find them among the edits.
+            var section = fields.contains(SAVED_STATE) ? edits : values;
             Stream.of(all.marks(), all.types())
                     .filter(Objects::nonNull)
-                    .forEach(each -> snapshot.putSignatures(SIGNATURES, each, fields.contains(SAVED_STATE)));
+                    .forEach(each -> section.add(MapItem.ofString(SIGNATURES, each)));
         }
-        state.keys().forEach(name -> {
-            var base = serialized(name);
-            if (base.length == 0) {
-                throw new CodecException("the base value of the field " + name + " is lost, and only edits remain");
-            }
-            snapshot.put(name, base, state.edits(name));
-        });
-        snapshot.putEdits(EDITS);
+        state.keys().forEach(name -> values.add(new MapItem(name, withEdits(name, edits))));
+        if (!edits.isEmpty()) {
+            values.add(new MapItem(EDITS, MapItem.writeAll(edits)));
+        }
         if (state.hasBehaviors()) {
-            snapshot.put(StoredState.BEHAVIORS, state.behaviors(), new byte[0]);
+            values.add(new MapItem(StoredState.BEHAVIORS, state.behaviors()));
         }
         for (var key : List.of(StoredState.REMINDERS, StoredState.SPEC)) {
             var part = state.parts().serialize(key);
             if (part != null) {
-                snapshot.put(key, part, new byte[0]);
+                values.add(new MapItem(key, part));
             }
         }
-        return snapshot.toBytes();
+        return MapItem.writeAll(values);
+    }
+
+    /** Returns a field's value with its edits applied. Edits that need the field's class go to {@code unapplied}. */
+    private byte[] withEdits(String name, List<MapItem> unapplied) {
+        var base = serialized(name);
+        if (base.length == 0) {
+            throw new CodecException("the base value of the field " + name + " is lost, and only edits remain");
+        }
+        var edits = state.edits(name);
+        try {
+            return edits.length == 0 ? base : RawEdits.applyKeepingOrder(base, edits);
+        } catch (CodecException e) {
+            unapplied.add(new MapItem(name, RawEdits.concat(edits)));
+            return base;
+        }
     }
 
     /** Prints the behaviors, fields, reminders and deliveries. */

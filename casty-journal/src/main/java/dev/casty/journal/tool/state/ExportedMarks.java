@@ -1,21 +1,16 @@
 package dev.casty.journal.tool.state;
 
-import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Converts the marks of a snapshot's signatures to and from their form in an export file. An entry has them in one string
@@ -35,19 +30,6 @@ final class ExportedMarks {
 
     private ExportedMarks() {}
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Item(String key, byte[] value) {
-        static Item of(String key, Consumer<Packer> writer) {
-            var out = new Packer(Unpooled.buffer());
-            writer.accept(out);
-            return new Item(key, ByteBufUtil.getBytes(out.buffer()));
-        }
-
-        Unpacker reader() {
-            return new Unpacker(Unpooled.wrappedBuffer(value));
-        }
-    }
-
     static byte[] exported(byte[] snapshot) {
         var names = valueNames(snapshot);
         return rewrite(snapshot, items -> {
@@ -57,13 +39,10 @@ final class ExportedMarks {
                 var types = items.get(last).reader().unpackString();
                 var marks = items.get(first).reader().unpackString();
                 var signatures = new JoinedSignatures(types, marks).split(Signatures.split(types));
-                items.set(first, Item.of(EXPORTED, out -> {
-                    out.packMapHeader(names.size());
-                    for (int i = 0; i < names.size(); i++) {
-                        out.packString(names.get(i));
-                        out.packString(signatures.get(i));
-                    }
-                }));
+                var byName = IntStream.range(0, names.size())
+                        .mapToObj(i -> MapItem.ofString(names.get(i), signatures.get(i)))
+                        .toList();
+                items.set(first, new MapItem(EXPORTED, MapItem.writeAll(byName)));
             }
             return items;
         });
@@ -77,11 +56,11 @@ final class ExportedMarks {
                 return items;
             }
             var joined = join(items.get(at).reader(), names);
-            var stored = new ArrayList<Item>();
+            var stored = new ArrayList<MapItem>();
             for (var each : items) {
                 if (each.key().equals(EXPORTED)) {
-                    stored.add(Item.of(STORED, out -> out.packString(Objects.requireNonNullElse(joined.marks(), ""))));
-                    stored.add(Item.of(STORED, out -> out.packString(joined.types())));
+                    stored.add(MapItem.ofString(STORED, Objects.requireNonNullElse(joined.marks(), "")));
+                    stored.add(MapItem.ofString(STORED, joined.types()));
                 } else if (!each.key().equals(STORED)) {
                     stored.add(each);
                 } else {
@@ -113,42 +92,22 @@ final class ExportedMarks {
     }
 
     private static List<String> valueNames(byte[] map) {
-        return keys(items(map)).stream()
+        return keys(MapItem.readAll(map)).stream()
                 .filter(each -> !each.startsWith("@") || SIGNED.contains(each))
                 .toList();
     }
 
-    private static List<String> keys(List<Item> items) {
-        return items.stream().map(Item::key).toList();
-    }
-
-    /** Returns no items if the value is not a map. */
-    private static List<Item> items(byte[] map) {
-        var in = new Unpacker(Unpooled.wrappedBuffer(map));
-        var items = new ArrayList<Item>();
-        for (int left = in.nextType() == ValueType.MAP ? in.unpackMapHeader() : 0; left > 0; left--) {
-            var key = in.unpackString();
-            int start = in.offset();
-            in.skip();
-            items.add(new Item(key, Arrays.copyOfRange(map, start, in.offset())));
-        }
-        return items;
+    private static List<String> keys(List<MapItem> items) {
+        return items.stream().map(MapItem::key).toList();
     }
 
     /** Also changes the map of edits, which has the signatures of a {@code @SaveState} value. */
-    private static byte[] rewrite(byte[] map, UnaryOperator<List<Item>> change) {
-        var items = items(map);
+    private static byte[] rewrite(byte[] map, UnaryOperator<List<MapItem>> change) {
+        var items = MapItem.readAll(map);
         if (items.isEmpty()) {
             return map;
         }
-        items.replaceAll(each -> each.key().equals(EDITS) ? new Item(EDITS, rewrite(each.value(), change)) : each);
-        var changed = change.apply(items);
-        var out = new Packer(Unpooled.buffer(map.length));
-        out.packMapHeader(changed.size());
-        for (var each : changed) {
-            out.packString(each.key());
-            out.buffer().writeBytes(each.value());
-        }
-        return ByteBufUtil.getBytes(out.buffer());
+        items.replaceAll(each -> each.key().equals(EDITS) ? new MapItem(EDITS, rewrite(each.value(), change)) : each);
+        return MapItem.writeAll(change.apply(items));
     }
 }

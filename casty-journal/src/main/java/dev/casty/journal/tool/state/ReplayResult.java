@@ -10,29 +10,31 @@ import java.util.List;
 /**
  * The outcome of replaying an actor's journal entries to reconstruct its state.
  *
+ * @param state the state before the first unreadable entry
  * @param entries the number of entries
  * @param failedSequence the sequence number of the first unreadable entry, or 0 if all are readable
  * @param reason why that entry is unreadable, or an empty string
  */
-public record ReplayResult(int entries, long failedSequence, String reason) {
-    /** Applies an actor's entries to {@code state}, stopping at the first unreadable one. */
-    public static ReplayResult replay(JournalView view, StoredActor actor, ActorState state) throws IOException {
+public record ReplayResult(ActorState state, int entries, long failedSequence, String reason) {
+    /** Applies an actor's entries to an empty state, stopping at the first unreadable one. */
+    public static ReplayResult replay(JournalView view, StoredActor actor) throws IOException {
+        var state = new ActorState();
         List<Entry> entries;
         try {
             entries = actor.entries(view);
         } catch (CodecException e) {
             return new ReplayResult(
-                    actor.key().state().size(), firstUnreadable(view, actor), Text.printable(e.getMessage()));
+                    state, actor.key().state().size(), firstUnreadable(view, actor), Text.printable(e.getMessage()));
         }
         for (int at = 0; at < entries.size(); at++) {
             try {
                 state.add(entries.get(at).payload());
             } catch (CodecException e) {
                 return new ReplayResult(
-                        entries.size(), actor.sequence(at, entries.size()), Text.printable(e.getMessage()));
+                        state, entries.size(), actor.sequence(at, entries.size()), Text.printable(e.getMessage()));
             }
         }
-        return new ReplayResult(entries.size(), 0, "");
+        return new ReplayResult(state, entries.size(), 0, "");
     }
 
     private static long firstUnreadable(JournalView view, StoredActor actor) throws IOException {
