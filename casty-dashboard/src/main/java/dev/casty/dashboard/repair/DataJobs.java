@@ -10,13 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The jobs that rebuild, migrate and scrub stored data, and those that steer a saga. */
+/** The jobs that rebuild and migrate stored data, and those that steer a saga. */
 record DataJobs(ActorSystem system) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final RepairResult DONE = new RepairResult(1, 0, 0, List.of());
@@ -25,12 +23,8 @@ record DataJobs(ActorSystem system) {
         return system.inspector().operations();
     }
 
-    Work scrub() {
-        return progress -> operations().scrub();
-    }
-
     Work migration(String type, boolean isDryRun) {
-        return noted((progress, note) -> {
+        return (progress, note) -> {
             Function<MigrationResult, RepairResult> describe = totals -> {
                 note.accept(totals.versions().entrySet().stream()
                         .map(each -> String.format(Locale.ROOT, "%,d in version %d", each.getValue(), each.getKey()))
@@ -43,7 +37,7 @@ record DataJobs(ActorSystem system) {
             var result = running.thenApply(describe);
             var unused = result.whenComplete((any, failure) -> running.cancel(false));
             return result;
-        });
+        };
     }
 
     /** A migration that isn't final is a mistake in the request, not a failure of the dashboard. */
@@ -57,7 +51,7 @@ record DataJobs(ActorSystem system) {
 
     /** Stopping the job only ends its reports, because the projection continues by itself. */
     Work rebuild(String name) {
-        return noted((progress, note) -> {
+        return (progress, note) -> {
             var result = new CompletableFuture<RepairResult>();
             Thread.startVirtualThread(() -> {
                 try {
@@ -68,7 +62,7 @@ record DataJobs(ActorSystem system) {
                 }
             });
             return result;
-        });
+        };
     }
 
     private void follow(String name, Consumer<String> note, CompletableFuture<RepairResult> result)
@@ -89,26 +83,10 @@ record DataJobs(ActorSystem system) {
     }
 
     Work onSaga(Function<Operations, CompletableFuture<SagaStatus>> action) {
-        return noted((progress, note) -> action.apply(operations()).thenApply(status -> {
+        return (progress, note) -> action.apply(operations()).thenApply(status -> {
             note.accept((status.phase().name().toLowerCase(Locale.ROOT) + " " + status.step()).strip()
                     + (status.reason().isEmpty() ? "" : "; " + status.reason()));
             return DONE;
-        }));
-    }
-
-    private static Work noted(
-            BiFunction<Consumer<RepairResult>, Consumer<String>, CompletableFuture<RepairResult>> work) {
-        var note = new AtomicReference<>("");
-        return new Work() {
-            @Override
-            public CompletableFuture<RepairResult> start(Consumer<RepairResult> progress) {
-                return work.apply(progress, note::set);
-            }
-
-            @Override
-            public String note() {
-                return note.get();
-            }
-        };
+        });
     }
 }

@@ -127,7 +127,7 @@ public final class RepairApi implements AutoCloseable {
             case "erase" -> onActor(operations()::erase, request);
             case "scrub" -> {
                 checkFields(request, List.of());
-                yield data.scrub();
+                yield (progress, note) -> operations().scrub();
             }
             case "check-migration", "migrate" -> data.migration(only("type", request), !action.equals("migrate"));
             case "rebuild" -> data.rebuild(only("projection", request));
@@ -166,7 +166,7 @@ public final class RepairApi implements AutoCloseable {
                     "a repair must have at least one of " + String.join(", ", EffectJson.CONDITIONS));
         }
         var filter = EffectJson.filter(request);
-        return progress -> operations().repair(action, filter, progress);
+        return (progress, note) -> operations().repair(action, filter, progress);
     }
 
     private Work onActor(Function<String, CompletableFuture<RepairResult>> action, Request request) {
@@ -177,7 +177,7 @@ public final class RepairApi implements AutoCloseable {
             throw new IllegalArgumentException(path + " is local to " + node
                     + ", so the request must be sent to that node, not to " + system.name());
         }
-        return progress -> action.apply(path);
+        return (progress, note) -> action.apply(path);
     }
 
     private static String only(String field, Request request) {

@@ -14,7 +14,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,16 +34,12 @@ final class RepairJob {
     private final CompletableFuture<Map<String, @Nullable Object>> outcome = new CompletableFuture<>();
 
     private volatile RepairResult progress = NOTHING;
-    private volatile Supplier<String> note = () -> "";
+    private volatile String note = "";
 
     /** Starts a repair without blocking. */
     interface Work {
-        CompletableFuture<RepairResult> start(Consumer<RepairResult> progress);
-
-        /** Returns what the counts don't show of the progress. */
-        default String note() {
-            return "";
-        }
+        /** {@code note} takes what the counts don't show of the progress. */
+        CompletableFuture<RepairResult> start(Consumer<RepairResult> progress, Consumer<String> note);
     }
 
     RepairJob(String node, String operator, Map<String, String> request) {
@@ -55,9 +50,8 @@ final class RepairJob {
 
     void run(Work work, AuditLog audit) {
         audit.requested(id, operator, request);
-        note = work::note;
         try {
-            var running = work.start(totals -> progress = totals);
+            var running = work.start(totals -> progress = totals, text -> note = text);
             var unused = running.whenComplete((result, failure) -> end(result, failure, audit));
             var unusedStop = stopRequested.thenRun(() -> running.cancel(false));
         } catch (RuntimeException e) {
@@ -68,7 +62,7 @@ final class RepairJob {
 
     private void end(RepairResult result, @Nullable Throwable failure, AuditLog audit) {
         if (failure == null && result.skipped() > 0 && "erase".equals(request.get("action"))) {
-            note = () -> "nothing is stored under this name";
+            note = "nothing is stored under this name";
         }
         Map<String, @Nullable Object> json;
         if (failure == null && result.equals(NOTHING) && request.containsKey("id")) {
@@ -115,8 +109,8 @@ final class RepairJob {
     Object toJson() {
         var json = object("job", id, "node", node, "time", time, "operator", operator, "request", request);
         json.putAll(outcome.getNow(describe("running", progress)));
-        if (!note.get().isEmpty()) {
-            json.put("note", note.get());
+        if (!note.isEmpty()) {
+            json.put("note", note);
         }
         return json;
     }

@@ -15,7 +15,6 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,6 @@ final class EventHistory implements AutoCloseable {
     private static final Comparator<RecordedEvent> NEWEST_FIRST =
             Comparator.comparingLong((RecordedEvent each) -> each.time).reversed();
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<Kind, Deque<RecordedEvent>> recent = new EnumMap<>(Kind.class);
     /** Event counts per time slot, oldest first. */
     private final Deque<Slot> slots = new ArrayDeque<>();
@@ -128,26 +126,23 @@ final class EventHistory implements AutoCloseable {
         if (event instanceof SystemEvent.ActorRestarted) {
             return; // duplicates the preceding ActorFailed
         }
-        long now = System.currentTimeMillis();
-        var kind = Kind.of(event);
-        lock.lock();
-        try {
-            count(kind, now);
-            var recorded = new RecordedEvent(event, now);
-            var sameKind = recent.computeIfAbsent(kind, any -> new ArrayDeque<>());
-            for (var each : sameKind) {
-                if (each.isSameAs(recorded)) {
-                    each.count++;
-                    each.time = now;
-                    return;
-                }
+        // Describing the event runs application code, which must not run under the monitor.
+        store(new RecordedEvent(event, System.currentTimeMillis()));
+    }
+
+    private synchronized void store(RecordedEvent recorded) {
+        count(recorded.kind, recorded.time);
+        var sameKind = recent.computeIfAbsent(recorded.kind, any -> new ArrayDeque<>());
+        for (var each : sameKind) {
+            if (each.isSameAs(recorded)) {
+                each.count++;
+                each.time = recorded.time;
+                return;
             }
-            sameKind.addFirst(recorded);
-            if (sameKind.size() > MAX_EVENTS_PER_KIND) {
-                sameKind.removeLast();
-            }
-        } finally {
-            lock.unlock();
+        }
+        sameKind.addFirst(recorded);
+        if (sameKind.size() > MAX_EVENTS_PER_KIND) {
+            sameKind.removeLast();
         }
     }
 
@@ -213,51 +208,36 @@ final class EventHistory implements AutoCloseable {
     }
 
     /** Returns the recent failures that keep recurring, newest first. */
-    List<RecurringFailure> recurringFailures() {
+    synchronized List<RecurringFailure> recurringFailures() {
         long since = System.currentTimeMillis() - RECURRING_PERIOD.toMillis();
-        lock.lock();
-        try {
-            return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
-                    .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
-                    .sorted(NEWEST_FIRST)
-                    .map(each -> new RecurringFailure(
-                            each.path, each.description.what, each.description.message, each.count, each.time))
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
+        return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
+                .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
+                .sorted(NEWEST_FIRST)
+                .map(each -> new RecurringFailure(
+                        each.path, each.description.what, each.description.message, each.count, each.time))
+                .toList();
     }
 
     /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */
-    List<Map<String, @Nullable Object>> recent(String path) {
-        lock.lock();
-        try {
-            return recent.values().stream()
-                    .flatMap(Deque::stream)
-                    .filter(each -> path.isEmpty() || each.path.equals(path))
-                    .sorted(NEWEST_FIRST)
-                    .map(RecordedEvent::toJson)
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
+    synchronized List<Map<String, @Nullable Object>> recent(String path) {
+        return recent.values().stream()
+                .flatMap(Deque::stream)
+                .filter(each -> path.isEmpty() || each.path.equals(path))
+                .sorted(NEWEST_FIRST)
+                .map(RecordedEvent::toJson)
+                .toList();
     }
 
     /** Returns the event counts of the most recent non-empty time slots. */
-    Map<String, @Nullable Object> counts() {
-        lock.lock();
-        try {
-            var times = slots.stream()
-                    .map(each -> object(
-                            "time", each.number * SLOT.toMillis(),
-                            "failure", each.count(Kind.FAILURE),
-                            "dead-letter", each.count(Kind.DEAD_LETTER),
-                            "other", each.count(Kind.OTHER)))
-                    .toList();
-            return object("slot", SLOT, "slots", times);
-        } finally {
-            lock.unlock();
-        }
+    synchronized Map<String, @Nullable Object> counts() {
+        var times = slots.stream()
+                .map(each -> object(
+                        "time", each.number * SLOT.toMillis(),
+                        "failure", each.count(Kind.FAILURE),
+                        "dead-letter", each.count(Kind.DEAD_LETTER),
+                        "other", each.count(Kind.OTHER)))
+                .toList();
+        return object("slot", SLOT, "slots", times);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the problems that the dashboard's overview lists, such as deadlocks, slow handlers and missing replicas. */
@@ -35,9 +36,7 @@ final class Findings {
     private final List<Map<String, @Nullable Object>> warnings = new ArrayList<>();
 
     List<Map<String, @Nullable Object>> worstFirst() {
-        var all = new ArrayList<>(errors);
-        all.addAll(warnings);
-        return all;
+        return Stream.concat(errors.stream(), warnings.stream()).toList();
     }
 
     Findings health(Health health) {

@@ -7,25 +7,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routes a request to a JSON view, a repair or a static file, independently of the HTTP server. */
-public final class Router {
+/**
+ * Routes a request to a JSON view, a repair or a static file, independently of the HTTP server.
+ *
+ * @param views handles GET requests for the paths that start with {@code /api/}
+ */
+public record Router(Function<Request, Response> views, WriteGate writes) {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String API_PREFIX = "/api/";
     private static final String REPAIR = "/api/repair";
     private static final String SESSION = "/api/session";
-
-    private final Function<Request, Response> views;
-    private final WriteGate writes;
-
-    /**
-     * Creates a router.
-     *
-     * @param views handles GET requests for the paths that start with {@code /api/}
-     */
-    public Router(Function<Request, Response> views, WriteGate writes) {
-        this.views = views;
-        this.writes = writes;
-    }
 
     WriteAccess writeAccess() {
         return writes.access();

@@ -16,7 +16,7 @@ class RepairJobTest {
 
     @BeforeEach
     void repairOneBatch() {
-        RepairJob.Work work = progress -> {
+        RepairJob.Work work = (progress, note) -> {
             progress.accept(new RepairResult(7, 0, 0, List.of()));
             return repair;
         };
