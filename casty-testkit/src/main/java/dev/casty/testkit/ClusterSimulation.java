@@ -67,12 +67,6 @@ public final class ClusterSimulation implements AutoCloseable {
         await(BOOTSTRAP_TIMEOUT, nodes::haveFormedCluster);
     }
 
-    private void createAll(int size) {
-        for (int i = 0; i < size; i++) {
-            nodes.addUnstarted();
-        }
-    }
-
     /** Creates a simulation whose nodes have already formed a cluster. */
     static ClusterSimulation started(SimulationRun run, int size, boolean sharesJournal) {
         var simulation = new ClusterSimulation(run, size, sharesJournal ? Kind.SHARED_JOURNAL : Kind.OWN_JOURNALS);
@@ -147,7 +141,9 @@ public final class ClusterSimulation implements AutoCloseable {
                     "size must be between 1 and " + ClusterConfig.MAX_FOUNDERS + ", but was " + size);
         }
         simulate(seed, size, Kind.OWN_JOURNALS, simulation -> {
-            simulation.createAll(size);
+            for (int i = 0; i < size; i++) {
+                simulation.nodes.addUnstarted();
+            }
             test.accept(simulation);
         });
     }

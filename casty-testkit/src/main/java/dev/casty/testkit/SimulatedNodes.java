@@ -6,12 +6,10 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
 import dev.casty.cluster.transport.Transport;
-import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.testkit.network.SimulatedNetwork;
 import dev.casty.testkit.run.SimulationRun;
-import dev.casty.testkit.scheduler.SimulatedDispatcher;
 import dev.casty.testkit.scheduler.SimulatedProcess;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.scheduler.VirtualClock;
@@ -186,12 +184,10 @@ final class SimulatedNodes {
         } else {
             ports.add(port);
         }
-        var process = new SimulatedProcess(scheduler);
-        var seams = new Platform(
-                clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var platform = new SimulatedProcess(scheduler).platform(clock, random.split());
         var node = storage.disk(number)
                 .withoutLatency(() -> new DefaultClusterSystem(
-                        config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number)));
+                        config.build(), port, platform, Types.current(), run.traceListeners("@node-" + number)));
         node.node().keepTargets();
         node.node().acceptAnyApplication();
         return node;

@@ -9,14 +9,12 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
 import dev.casty.stream.Emitted;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.run.MonitoredTestRunner;
 import dev.casty.testkit.run.SimulationRun;
-import dev.casty.testkit.scheduler.SimulatedDispatcher;
 import dev.casty.testkit.scheduler.SimulatedProcess;
 import dev.casty.testkit.scheduler.SimulationDriver;
 import dev.casty.testkit.scheduler.SimulationScheduler;
@@ -93,8 +91,7 @@ public final class Simulation implements AutoCloseable {
     }
 
     private LocalSystem start() {
-        var seams = new Platform(
-                clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
+        var platform = process.platform(clock, random.split());
         var listeners = new ArrayList<SystemListener>(run.traceListeners(""));
         listeners.add(events);
         return LocalSystem.start(
@@ -108,7 +105,7 @@ public final class Simulation implements AutoCloseable {
                         SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
                         List.copyOf(limits.values()),
                         memoryBudget),
-                seams,
+                platform,
                 new SingleNodeScopes());
     }
 

@@ -5,8 +5,10 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.journal.CallbackReceipt;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -56,9 +58,15 @@ record JournalTester(OpenJournal journal) {
     }
 
     private CompletableFuture<Optional<JournalException>> append(String key, long sequence, Kind kind, byte[] payload) {
-        var receipt = new FutureReceipt();
-        journal.append(key, sequence, kind, payload, receipt);
-        return receipt.result;
+        return outcomeOf(receipt -> journal.append(key, sequence, kind, payload, receipt));
+    }
+
+    /** Starts a write. The result is the reason for a rejection, or empty once the entry is durable. */
+    static CompletableFuture<Optional<JournalException>> outcomeOf(Consumer<Receipt> write) {
+        var result = new CompletableFuture<Optional<JournalException>>();
+        write.accept(new CallbackReceipt(
+                () -> result.complete(Optional.empty()), cause -> result.complete(Optional.of(cause))));
+        return result;
     }
 
     static byte[] bytes(String text) {

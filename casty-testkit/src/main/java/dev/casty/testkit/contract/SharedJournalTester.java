@@ -1,6 +1,7 @@
 package dev.casty.testkit.contract;
 
 import static dev.casty.testkit.contract.JournalTester.bytes;
+import static dev.casty.testkit.contract.JournalTester.outcomeOf;
 import static dev.casty.testkit.contract.JournalTester.requireAcknowledged;
 
 import dev.casty.journal.Claim;
@@ -40,17 +41,16 @@ record SharedJournalTester(OpenSharedJournal journal) {
 
     /** Appends the first entry of a key, with a wake-up time. */
     void appendWaking(int range, long token, String key, long wakeMillis) {
-        var outcome = new FutureReceipt();
-        journal.append(new Claim(range, token), key, 1, Kind.SNAPSHOT, WakeTime.put(wakeMillis, bytes("a")), outcome);
-        Check.that(Check.get(outcome.result).isEmpty(), "an entry with a wake-up time must be accepted");
+        var payload = WakeTime.put(wakeMillis, bytes("a"));
+        var outcome =
+                outcomeOf(receipt -> journal.append(new Claim(range, token), key, 1, Kind.SNAPSHOT, payload, receipt));
+        Check.that(Check.get(outcome).isEmpty(), "an entry with a wake-up time must be accepted");
     }
 
     /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */
     CompletableFuture<Optional<JournalException>> appendAsync(
             Claim claim, String key, long sequence, Kind kind, String text) {
-        var outcome = new FutureReceipt();
-        journal.append(claim, key, sequence, kind, bytes(text), outcome);
-        return outcome.result;
+        return outcomeOf(receipt -> journal.append(claim, key, sequence, kind, bytes(text), receipt));
     }
 
     /** Appends a snapshot without a claim. */

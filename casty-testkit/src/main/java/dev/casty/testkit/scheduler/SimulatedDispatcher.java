@@ -5,23 +5,16 @@ import dev.casty.runtime.dispatch.Task;
 import java.util.List;
 
 /** The dispatcher of a simulated process, which runs actor turns as steps of the {@link SimulationScheduler}. */
-public final class SimulatedDispatcher implements Dispatcher {
-    private final SimulationScheduler scheduler;
-    private final SimulatedProcess process;
-
-    public SimulatedDispatcher(SimulationScheduler scheduler, SimulatedProcess process) {
-        this.scheduler = scheduler;
-        this.process = process;
-    }
+record SimulatedDispatcher(SimulationScheduler scheduler, SimulatedProcess process) implements Dispatcher {
 
     @Override
     public void execute(Task task) {
-        process.submit(task);
+        scheduler.submit(process, task);
     }
 
     @Override
     public void executeLater(Task task) {
-        process.submit(task);
+        scheduler.submit(process, task);
     }
 
     @Override

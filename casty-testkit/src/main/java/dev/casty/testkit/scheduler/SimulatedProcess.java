@@ -1,8 +1,9 @@
 package dev.casty.testkit.scheduler;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.time.Scheduler;
+import java.util.SplittableRandom;
 
 /** A simulated process. Once it is killed, its blocked handlers never resume and its timers never fire. */
 public final class SimulatedProcess implements Scheduler {
@@ -29,17 +30,15 @@ public final class SimulatedProcess implements Scheduler {
         return killed;
     }
 
-    void submit(Task task) {
-        scheduler.submit(this, task);
-    }
-
-    public void call(Runnable callback) {
-        scheduler.submit(this, callback);
+    /** Returns the platform on which the process's actor system runs. */
+    public Platform platform(VirtualClock clock, SplittableRandom random) {
+        var dispatcher = new SimulatedDispatcher(scheduler, this);
+        return new Platform(clock, this, dispatcher, callback -> scheduler.submit(this, callback), random);
     }
 
     @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
-        return scheduler.schedule(this, delayNanos, task);
+        return scheduleCheck(delayNanos, delayNanos, task);
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.casty.testkit.scheduler;
 
 import dev.casty.Cancellable;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.time.Scheduler;
 import dev.casty.testkit.seeds.Decisions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * worker whose step parks passes the baton to a free worker. Passing the baton establishes happens-before order, so
  * only the fields that other threads access are volatile.
  */
-public final class SimulationScheduler implements Scheduler {
+public final class SimulationScheduler {
     private static final int MAX_BATCH = 4;
     /** The number of steps that {@link #driveRandomSteps} runs has fewer than this many bits. */
     private static final int MAX_STEP_COUNT_BITS = 8;
@@ -92,17 +92,11 @@ public final class SimulationScheduler implements Scheduler {
         submit(null, callback);
     }
 
-    @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
-        return schedule(null, delayNanos, task);
+        return scheduleCheck(delayNanos, delayNanos, task);
     }
 
-    Cancellable schedule(@Nullable SimulatedProcess process, long delayNanos, Runnable task) {
-        requireBaton();
-        return events.addAt(deadlineAfter(delayNanos), deadlineAfter(delayNanos), process, task);
-    }
-
-    @Override
+    /** Schedules a periodic check, which skipping idle time may postpone until {@code dueNanos} have passed. */
     public Cancellable scheduleCheck(long delayNanos, long dueNanos, Runnable task) {
         return scheduleCheck(null, delayNanos, dueNanos, task);
     }
@@ -125,11 +119,6 @@ public final class SimulationScheduler implements Scheduler {
     void discardProcess(SimulatedProcess killed) {
         parked.removeIf(each -> each.process == killed);
         events.removeAll(killed);
-    }
-
-    @Override
-    public void shutdown() {
-        // Pending timers still fire if the test advances time.
     }
 
     // ---- passing the baton
@@ -313,7 +302,7 @@ public final class SimulationScheduler implements Scheduler {
                 return driver;
             }
             now += idleTime.skip(now, this::nextDeadline);
-            now = nextTime();
+            now = Math.min(nextDeadline(), events.nextTime());
             livelockDetector.onTimeAdvanced();
         }
     }
@@ -365,10 +354,6 @@ public final class SimulationScheduler implements Scheduler {
         return index < runnable.size() ? runnable.get(index) : driver;
     }
 
-    private long nextTime() {
-        return Math.min(nextDeadline(), events.nextTime());
-    }
-
     /** Returns the time at which the next thread resumes. */
     private long nextDeadline() {
         long next = driver.deadline;
@@ -381,14 +366,9 @@ public final class SimulationScheduler implements Scheduler {
     // ---- shutdown
 
     List<Task> running() {
-        var tasks = new ArrayList<Task>();
-        for (var simulated : parked) {
-            var task = simulated.currentWork();
-            if (task != null) {
-                tasks.add(task);
-            }
-        }
-        return tasks;
+        return parked.stream()
+                .flatMap(each -> Stream.ofNullable(each.currentWork()))
+                .toList();
     }
 
     void interruptRunning() {
@@ -409,10 +389,8 @@ public final class SimulationScheduler implements Scheduler {
     /** Stops the idle workers. Parked threads stay blocked, as they would after closing a real system. */
     public void end() {
         ended = true;
-        for (@Nullable SimulatedThread simulated = idleWorkers.poll();
-                simulated != null;
-                simulated = idleWorkers.poll()) {
-            simulated.giveBaton();
+        for (var worker = idleWorkers.poll(); worker != null; worker = idleWorkers.poll()) {
+            worker.giveBaton();
         }
     }
 

@@ -50,7 +50,7 @@ final class TraceFormatter {
         if (traced.kind == Kind.TIMER) {
             lines.add(new Line(sent.nanos(), traced.to, "sets a timer for " + traced.message));
         } else if (!traced.hasStarted) {
-            lines.add(new Line(sent.nanos(), participants(traced), traced.message + " is not handled"));
+            lines.add(new Line(sent.nanos(), traced.from + " -> " + traced.to, traced.message + " is not handled"));
         }
     }
 
@@ -58,10 +58,6 @@ final class TraceFormatter {
         var traced = started.traced();
         var participants = (traced.kind == Kind.TIMER ? "timer" : traced.from) + " -> " + started.receiver();
         lines.add(new Line(started.nanos(), participants, traced.message + reply));
-    }
-
-    private static String participants(TracedMessage traced) {
-        return traced.from + " -> " + traced.to;
     }
 
     private String write() {
@@ -79,18 +75,10 @@ final class TraceFormatter {
         var last = "";
         for (var line : lines.subList(from, lines.size())) {
             var time = time(line.nanos());
-            var participants = line.participants();
-            text.append("    ")
-                    .append(time.equals(last) ? " ".repeat(time.length()) : time)
-                    .append("  ");
-            if (participants.isEmpty()) {
-                text.append("* ");
-            } else {
-                text.append(participants)
-                        .append(" ".repeat(Math.max(0, width - participants.length())))
-                        .append("  ");
-            }
-            text.append(line.description()).append('\n');
+            var shownTime = time.equals(last) ? " ".repeat(time.length()) : time;
+            var padding = " ".repeat(Math.max(0, width - line.participants().length()));
+            var subject = line.participants().isEmpty() ? "* " : line.participants() + padding + "  ";
+            text.append("    " + shownTime + "  " + subject + line.description() + "\n");
             last = time;
         }
         return text.toString();
