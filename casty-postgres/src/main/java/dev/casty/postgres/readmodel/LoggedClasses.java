@@ -105,7 +105,11 @@ public final class LoggedClasses implements AutoCloseable {
     public void poll(
             StateUpkeep.Readers readers, DatabaseConnection.Work<DatabaseConnection> connector, Duration timeout) {
         if (!models.unloggedEmitters().isEmpty()) {
-            var started = new Upkeep("casty-postgres-logged-classes", List.of(new Poll(readers)), connector, timeout);
+            Upkeep.Derived poll = () -> readers.run(connection -> {
+                refresh(connection, false);
+                return Set.of();
+            });
+            var started = new Upkeep("casty-postgres-logged-classes", List.of(poll), connector, timeout);
             poller = started;
             started.checkNow();
         }
@@ -117,25 +121,5 @@ public final class LoggedClasses implements AutoCloseable {
         if (started != null) {
             started.close();
         }
-    }
-
-    private final class Poll implements Upkeep.Derived {
-        private final StateUpkeep.Readers readers;
-
-        Poll(StateUpkeep.Readers readers) {
-            this.readers = readers;
-        }
-
-        @Override
-        public Set<Upkeep.Need> check() {
-            return readers.run(connection -> {
-                refresh(connection, false);
-                return Set.of();
-            });
-        }
-
-        /** Never called, because a check reports no need. */
-        @Override
-        public void backfill(DatabaseConnection connection, Upkeep.Need need) {}
     }
 }

@@ -6,7 +6,6 @@ import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
-import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.ResultSet;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param migrates whether the journal may run DDL
  */
-record PostgresEventLog(
-        List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
+record PostgresEventLog(ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
         implements LogStore {
     /** Takes a condition, a direction and the leading sort keys, and the limit as its last parameter. It ends with the row that exceeds the size. */
     @SuppressWarnings("InlineFormatString") // too long to inline
@@ -62,10 +60,6 @@ record PostgresEventLog(
         WITH purged AS (DELETE FROM {event} WHERE id > ? AND id <= ? AND emitter_type = ? RETURNING 1)
         UPDATE {retention} SET checked_to = ?, is_purged = is_purged OR EXISTS (SELECT FROM purged) WHERE emitter_type = ?
         """;
-
-    static String read(String condition, boolean isReversed) {
-        return read(condition, isReversed, "");
-    }
 
     static String read(String condition, boolean isReversed, String leadingKeys) {
         return READ.formatted(condition, isReversed ? "DESC" : "", MAX_READ_BYTES, leadingKeys);

@@ -64,7 +64,7 @@ final class ProjectionCursor implements LogStore.Cursor {
             "SELECT coalesce(max(id), 0), count(*) FROM (SELECT id FROM {event} WHERE id > ? AND id <= ?"
                     + " ORDER BY id LIMIT ?) page";
     private static final String EVENTS = PostgresEventLog.read(
-            "id > ? AND id <= ? AND id > (?::bigint[])[hash % ? + 1] AND emitter_type = ANY (?::text[])", false);
+            "id > ? AND id <= ? AND id > (?::bigint[])[hash % ? + 1] AND emitter_type = ANY (?::text[])", false, "");
 
     private static final String WRITERS = """
         SELECT virtualtransaction FROM pg_locks

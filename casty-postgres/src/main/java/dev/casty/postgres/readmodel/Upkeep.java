@@ -58,8 +58,8 @@ final class Upkeep implements AutoCloseable {
         /** Renews this process's entries in the registry. */
         Set<Need> check();
 
-        /** Runs a pass, possibly at the same time as a pass for another need. */
-        void backfill(DatabaseConnection connection, Need need) throws SQLException;
+        /** Runs a pass, possibly at the same time as a pass for another need. Only called for reported needs. */
+        default void backfill(DatabaseConnection connection, Need need) throws SQLException {}
     }
 
     Upkeep(
