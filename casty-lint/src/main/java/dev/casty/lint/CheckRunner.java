@@ -9,15 +9,7 @@ import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 
 /** Runs the checks on each top-level class as soon as javac has resolved its names and types. */
-final class CheckRunner implements TaskListener {
-    private final Trees trees;
-    private final List<Check> checks;
-
-    CheckRunner(Trees trees, List<Check> checks) {
-        this.trees = trees;
-        this.checks = checks;
-    }
-
+record CheckRunner(Trees trees, List<Check> checks) implements TaskListener {
     @Override
     public void finished(TaskEvent event) {
         if (event.getKind() == TaskEvent.Kind.ANALYZE && event.getTypeElement() != null) {

@@ -18,7 +18,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.util.Elements;
 
 /** Warns about a reply or message that contains a collection which the actor continues to modify. */
-final class EscapingStateCheck implements Check {
+record EscapingStateCheck(Elements elements) implements Check {
     private static final String CODE = "CASTY-0608";
 
     /** A blocking {@code ask} is not included, because the actor can't modify the collection while it waits. */
@@ -32,12 +32,6 @@ final class EscapingStateCheck implements Check {
 
     /** The JDK's static methods that return a view of their arguments, or an object that refers to them. */
     private static final Pattern WRAPPER = Pattern.compile("unmodifiable\\w+|of|ofNullable|completedFuture");
-
-    private final Elements elements;
-
-    EscapingStateCheck(Elements elements) {
-        this.elements = elements;
-    }
 
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {

@@ -18,7 +18,7 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /** Warns about a handler whose message type can be modified after the message is sent. */
-final class MutableMessageCheck implements Check {
+record MutableMessageCheck(Elements elements) implements Check {
     private static final String CODE = "CASTY-0602";
 
     private static final Set<String> MUTABLE_VALUES = Set.of(
@@ -36,14 +36,8 @@ final class MutableMessageCheck implements Check {
     private static final List<String> OPAQUE =
             List.of("java.", "dev.casty.", "com.google.common.collect.Immutable", "com.google.protobuf.");
 
-    private final Elements elements;
-
     /** The part of a message that can change, and how to fix it. */
     private record Finding(String part, String help) {}
-
-    MutableMessageCheck(Elements elements) {
-        this.elements = elements;
-    }
 
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {

@@ -6,13 +6,7 @@ import java.util.List;
 import javax.tools.Diagnostic.Kind;
 
 /** Prints warnings in the format of the annotation processor's errors, unless they are suppressed. */
-final class Warnings {
-    private final Trees trees;
-
-    Warnings(Trees trees) {
-        this.trees = trees;
-    }
-
+record Warnings(Trees trees) {
     /**
      * Prints a warning at a position in the source.
      *

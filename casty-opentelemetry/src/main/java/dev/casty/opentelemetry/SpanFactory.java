@@ -11,7 +11,7 @@ import io.opentelemetry.context.Context;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the OpenTelemetry spans of messages. */
-final class SpanFactory {
+record SpanFactory(Tracer tracer) {
     private static final AttributeKey<String> ACTOR = AttributeKey.stringKey("casty.actor.class");
     private static final AttributeKey<String> PATH = AttributeKey.stringKey("casty.actor.path");
     private static final AttributeKey<String> MESSAGE = AttributeKey.stringKey("casty.message.type");
@@ -19,12 +19,6 @@ final class SpanFactory {
     private static final AttributeKey<String> OPERATION_NAME = AttributeKey.stringKey("messaging.operation.name");
     private static final AttributeKey<String> OPERATION_TYPE = AttributeKey.stringKey("messaging.operation.type");
     private static final AttributeKey<String> DESTINATION = AttributeKey.stringKey("messaging.destination.name");
-
-    private final Tracer tracer;
-
-    SpanFactory(Tracer tracer) {
-        this.tracer = tracer;
-    }
 
     /**
      * Starts the span of a message and makes it current.
