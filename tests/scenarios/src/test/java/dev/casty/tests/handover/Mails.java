@@ -10,12 +10,8 @@ import java.util.stream.Collectors;
 final class Mails {
     static final String FILE = "mails.txt";
 
-    /**
-     * Each move of the lease may repeat a channel's latest mail. If only the new instance gets requests, the lease moves
-     * a few times, so this limit applies to a channel. Otherwise it keeps moving, and half of the mails may be
-     * repeated in addition.
-     */
-    private static final int MAX_REPEATS = 5;
+/** A channel's latest mail may be repeated whenever the other instance takes charge: at its start, its end, and twice around a pause. */
+private static final int MAX_REPEATS = 5;
 
     private record Mail(String channel, int number, String instance) {
         @Override
@@ -43,7 +39,7 @@ final class Mails {
             findings.add(ifMissing, description);
         }
         int repeats = mails.size() - copies.size();
-        if (repeats > MAX_REPEATS + (plan.traffic() == Plan.Traffic.NEW ? 0 : request.amount() / 2)) {
+        if (repeats > MAX_REPEATS) {
             findings.add(Findings.Kind.REPEATED_MAILS, description);
         }
         // Nothing can fence off a handler that was about to send its mail when its process was paused.
