@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -108,6 +109,26 @@ class HandoverBackgroundWorkTest {
             }
             newsletter(old, 1).ask(new Newsletter.Schedule(3));
             awaitLog("old reminds 1", "new reminds 2", "old reminds 3");
+        }
+    }
+
+    @Test
+    void theOldInstanceTakesTheWorkBackAsSoonAsTheNewOneBeginsToClose() {
+        try (var old = start("old");
+                var next = instance("new").shutdownTimeout(Duration.ofHours(1)).build()) {
+            awaitInCharge(next);
+            NewsletterMailerRef.of(next, sql.schema()).send(new Newsletter.Mail(1));
+            awaitLog("new 1");
+            Thread.ofVirtual().start(next::close);
+            try {
+                Eventually.holds(() -> assertThat(
+                                sql.run("SELECT id FROM $.casty_writer WHERE session = 1 AND " + INSTANCE_ROWS))
+                        .hasSize(1));
+                newsletter(old, 1).ask(new Newsletter.Schedule(2));
+                awaitLog("new 1", "old reminds 2");
+            } finally {
+                world.replies.release();
+            }
         }
     }
 

@@ -117,6 +117,20 @@ class HandoverTest {
         }
     }
 
+    @Test
+    void aClosingInstanceHandlesTheStashThatTheOtherHasReleased() {
+        var old = start();
+        try (var next = start()) {
+            var funds = PurseRef.of(old, 1).askAsync(new Purse.AwaitFunds());
+            balance(old, 1);
+
+            credit(next, 1, 5);
+            old.close();
+
+            assertThat(funds.join()).isEqualTo(5);
+        }
+    }
+
     private static <T> Flow.Subscriber<Emitted<T>> collectingInto(Collection<T> events) {
         return new Flow.Subscriber<>() {
             @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** A balance that pays by delivery, at once or from a reminder. */
 @Actor
 @Durable
-@Keyed("purse")
+@Keyed("handover_purse")
 final class Purse {
     record Book(long cents) {}
 

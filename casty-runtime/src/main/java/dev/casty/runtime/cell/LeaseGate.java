@@ -126,7 +126,7 @@ final class LeaseGate {
     }
 
     private Pin pin() {
-        hasJustStarted &= cell.is(CellState.RUNNING) && UnfinishedWork.has(cell, Work.MESSAGE);
+        hasJustStarted &= cell.is(CellState.RUNNING) && (cell.hasMessages() || cell.hasUnstashed());
         if (finishingCallbacks > 0 || hasJustStarted) {
             return Pin.FINISHING;
         }
@@ -153,6 +153,11 @@ final class LeaseGate {
                         && cell.ensureStash()
                                 .elements()
                                 .anyMatch(each -> !(each instanceof Input input && input.endsWithInstance()));
+    }
+
+    /** Whether a message or a task waits for the activation to resume, or may be able to continue if it does. */
+    boolean hasWaiters() {
+        return stage == Stage.ACTIVE && (isWanted || guard.isInDoubt() && guard.tenure.others() != null && isAwaited());
     }
 
     private void watch() {

@@ -38,7 +38,7 @@ final class UnfinishedWork {
         }
         var effects = cold.effects;
         return switch (work) {
-            case MESSAGE -> cell.hasMessages() || cell.hasUnstashed();
+            case MESSAGE -> cell.hasMessages() || cell.hasUnstashed() || cold.gate != null && cold.gate.hasWaiters();
             case MESSAGE_OF_CHILD -> cell.parent() != null && has(cell, Work.MESSAGE);
             case STASHED -> cold.stash != null && !cold.stash.isEmpty();
             case STASHED_ASK ->

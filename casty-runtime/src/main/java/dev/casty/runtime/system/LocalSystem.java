@@ -326,6 +326,10 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         if (poller != null) {
             poller.stop();
         }
+        var tenure = ReadModels.tenureOf(journal);
+        if (tenure != null) {
+            tenure.resign();
+        }
     }
 
     /** Returns this system's own journal, or null if it has none. */

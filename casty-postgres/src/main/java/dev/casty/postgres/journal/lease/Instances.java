@@ -78,10 +78,22 @@ final class Instances {
         return rank;
     }
 
-    /** Stores the time at which this process joined as its rank, in its row of {@link Applications}. */
+    /** Ranks this process by the time at which it joined. */
     void announceBackgroundWork(DatabaseConnection connection) throws SQLException {
-        connection.update("UPDATE {writer} SET session = ? WHERE id = ?", joinedMicros, -id);
-        rank = joinedMicros;
+        setRank(connection, joinedMicros);
+    }
+
+    /** Ranks this process below all others that do background work. */
+    void resign(DatabaseConnection connection) throws SQLException {
+        setRank(connection, Math.min(rank, 1));
+    }
+
+    /** The rank is in this process's row of {@link Applications}, where Preview 5 ignores it. */
+    private void setRank(DatabaseConnection connection, long next) throws SQLException {
+        if (next != rank) {
+            connection.update("UPDATE {writer} SET session = ? WHERE id = ?", next, -id);
+            rank = next;
+        }
     }
 
     /**

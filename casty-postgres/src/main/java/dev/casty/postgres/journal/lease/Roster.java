@@ -52,6 +52,9 @@ final class Roster {
 
     /** Reads the other instances that are connected. */
     List<Instance> refresh(DatabaseConnection connection) throws SQLException {
+        if (tenure.hasResigned()) {
+            instances.resign(connection);
+        }
         var others = instances.others(connection);
         var latest = new HashMap<Long, Long>();
         others.forEach(each -> latest.put(each.id(), each.rank()));

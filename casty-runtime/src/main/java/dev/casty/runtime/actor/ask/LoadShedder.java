@@ -27,11 +27,16 @@ public final class LoadShedder {
     private final Clock clock;
     private final Map<Traffic, Margin> margins = new ConcurrentHashMap<>();
 
+    private static final int STRIPES = 1 << 10;
+    private static final int WHOLE_CLASS = -1;
+
     /**
-     * The requests that share a margin. It spans a class, because each of many actors may get only one request. It doesn't span
-     * very different timeouts, so that impatient callers don't cause the others to be shed.
+     * The requests that share a margin. Those that pass their actor's margin must pass that of its class too, because each of many actors may get
+     * only one. A margin doesn't span very different timeouts, so that impatient callers don't cause the others to be shed.
+     *
+     * @param stripe a hash of the actor's path, or {@link #WHOLE_CLASS}
      */
-    private record Traffic(Class<?> actorClass, long timeoutMagnitude) {}
+    private record Traffic(Class<?> actorClass, int stripe, long timeoutMagnitude) {}
 
     public LoadShedder(Clock clock) {
         this.clock = clock;
@@ -48,12 +53,17 @@ public final class LoadShedder {
         if (deadline == null || deadline.nanosLeft() > deadline.timeoutNanos() / 2) {
             return false;
         }
-        var traffic = new Traffic(ask.asked().actorClass(), Long.highestOneBit(deadline.timeoutNanos()));
-        boolean isShed = margins.computeIfAbsent(traffic, any -> new Margin()).excludes(deadline);
+        boolean isShed = excludes(ask, Math.floorMod(ask.asked().path().hashCode(), STRIPES), deadline)
+                || excludes(ask, WHOLE_CLASS, deadline);
         if (isShed) {
             ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
         }
         return isShed;
+    }
+
+    private boolean excludes(Ask ask, int stripe, Deadline deadline) {
+        var traffic = new Traffic(ask.asked().actorClass(), stripe, Long.highestOneBit(deadline.timeoutNanos()));
+        return margins.computeIfAbsent(traffic, any -> new Margin()).excludes(deadline);
     }
 
     private final class Margin {

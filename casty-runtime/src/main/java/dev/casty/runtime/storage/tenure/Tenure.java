@@ -44,6 +44,7 @@ public final class Tenure {
     private volatile boolean isYielding;
     private volatile long expiryNanos;
     private volatile boolean isClosed;
+    private volatile boolean hasResigned;
     private volatile @Nullable OtherInstances others;
     private volatile Consumer<Change> listener = change -> {};
     private long last = NONE;
@@ -215,6 +216,11 @@ public final class Tenure {
         endWatchers.remove(key);
     }
 
+    /** Leaves the background work to any other instance, because this one is shutting down. */
+    public void resign() {
+        hasResigned = true;
+    }
+
     /** Sets the listener, which must not block. */
     public void listen(Consumer<Change> next) {
         listener = next;
@@ -236,6 +242,10 @@ public final class Tenure {
     /** Whether an actor or a transaction that has asked for this tenure still needs it. */
     public boolean isInUse() {
         return !resuming.isEmpty();
+    }
+
+    public boolean hasResigned() {
+        return hasResigned;
     }
 
     public boolean isWanted() {

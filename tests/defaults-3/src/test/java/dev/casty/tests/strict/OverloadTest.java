@@ -202,6 +202,21 @@ class OverloadTest {
     }
 
     @Test
+    void aHotActorDoesNotGetTheBurstOfAnotherShed() {
+        Deployment.alone(on -> {
+            overload(on, Kind.ONCE, "early");
+
+            var burst = IntStream.range(0, 20)
+                    .mapToObj(each ->
+                            StandRef.of(on.system(), "calm").once("id" + each).askAsync(new Stand.Sell(), TIMEOUT))
+                    .toList();
+            overload(on, Kind.ONCE, "late");
+
+            assertThat(burst).allMatch(OverloadTest::hasSucceeded);
+        });
+    }
+
+    @Test
     void anOrderedSourceGetsNoGaps() {
         Deployment.alone(on -> {
             overload(on, Kind.ONCE, "early");
