@@ -23,6 +23,9 @@ public final class HandoverThroughput {
     private static final int CLIENTS = 32;
     private static final Duration OLD_LOAD = Duration.ofSeconds(2);
 
+/** Reported separately, because the new instance first repeats the bookkeeping that a running old one has yet to write. */
+private static final Duration TAKEOVER = Duration.ofSeconds(2);
+
     private enum Phase {
         ALONE,
         BESIDE_IDLE,
@@ -96,14 +99,14 @@ public final class HandoverThroughput {
             case BESIDE_IDLE -> Map.of(old, 0, next, CLIENTS);
             case REQUESTS_TO_BOTH -> Map.of(old, CLIENTS / 2, next, CLIENTS / 2);
         };
-        double compiled = next.call("compiled").value();
+        var takeover = serve(clients, TAKEOVER);
+double compiled = next.call("compiled").value();
         var rates = serve(clients, length);
         System.out.printf(
-                "  %-16s %,7.0f requests/s, %,7.0f bookings/s, %.0f failures, %,.0f ms of JIT compilation%n",
-                phase,
-                rates.answers(),
+                "  %-16s %,7.0f requests/s (%,.0f at first), %,7.0f bookings/s, %.0f failures, %,.0f ms of JIT compilation%n",
+                phase, rates.answers(), takeover.answers(),
                 rates.bookings(),
-                rates.failures(),
+                takeover.failures() + rates.failures(),
                 next.call("compiled").value() - compiled);
         for (var instance : clients.keySet()) {
             instance.call("close");
