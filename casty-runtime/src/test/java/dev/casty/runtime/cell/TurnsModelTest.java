@@ -150,9 +150,6 @@ public class TurnsModelTest {
         void beforeSuspension() {}
 
         @Override
-        void afterSharedTurn() {}
-
-        @Override
         void completePassivation() {}
 
         @Override

@@ -93,8 +93,8 @@ public final class Release implements OtherRelease {
                 && isBehind(theirs, own);
     }
 
-    private static boolean isBehind(List<Step> own, List<Step> theirs) {
-        return !own.isEmpty() && !covers(own, theirs) && covers(theirs, own);
+    private static boolean isBehind(List<Step> fewer, List<Step> more) {
+        return !fewer.isEmpty() && !covers(fewer, more) && covers(more, fewer);
     }
 
     private static boolean covers(List<Step> known, List<Step> required) {

@@ -36,4 +36,9 @@ record FakeSystem(Dispatcher dispatcher, ManualTime time, EventBus eventBus, Exe
     public Duration askTimeout() {
         return Duration.ofSeconds(5);
     }
+
+    @Override
+    public PendingRequests pendingRequests() {
+        return new PendingRequests(Long.MAX_VALUE);
+    }
 }
