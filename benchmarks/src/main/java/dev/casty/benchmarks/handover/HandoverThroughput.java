@@ -23,8 +23,8 @@ public final class HandoverThroughput {
     private static final int CLIENTS = 32;
     private static final Duration OLD_LOAD = Duration.ofSeconds(2);
 
-/** Reported separately, because the new instance first repeats the bookkeeping that a running old one has yet to write. */
-private static final Duration TAKEOVER = Duration.ofSeconds(2);
+    /** Reported separately, because the new instance first repeats the bookkeeping that a running old one has yet to write. */
+    private static final Duration TAKEOVER = Duration.ofSeconds(2);
 
     private enum Phase {
         ALONE,
@@ -100,11 +100,14 @@ private static final Duration TAKEOVER = Duration.ofSeconds(2);
             case REQUESTS_TO_BOTH -> Map.of(old, CLIENTS / 2, next, CLIENTS / 2);
         };
         var takeover = serve(clients, TAKEOVER);
-double compiled = next.call("compiled").value();
+        double compiled = next.call("compiled").value();
         var rates = serve(clients, length);
         System.out.printf(
-                "  %-16s %,7.0f requests/s (%,.0f at first), %,7.0f bookings/s, %.0f failures, %,.0f ms of JIT compilation%n",
-                phase, rates.answers(), takeover.answers(),
+                "  %-16s %,7.0f requests/s (%,.0f at first), %,7.0f bookings/s, %.0f failures, %,.0f ms of JIT"
+                        + " compilation%n",
+                phase,
+                rates.answers(),
+                takeover.answers(),
                 rates.bookings(),
                 takeover.failures() + rates.failures(),
                 next.call("compiled").value() - compiled);

@@ -1,7 +1,5 @@
 package dev.casty.cluster.routing;
 
-import java.util.concurrent.CompletableFuture;
-import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.ActorSpec;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
@@ -19,10 +17,12 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

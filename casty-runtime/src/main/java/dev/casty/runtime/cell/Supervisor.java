@@ -366,7 +366,7 @@ final class Supervisor {
         }
         if (cell.instanceIfAny() == null) {
             Lifecycle.reset(cell);
-            Lifecycle.activate(cell);
+            Lifecycle.start(cell, null);
             return;
         }
         UnfinishedWork.guardReplies(cell);

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 final class Mails {
     static final String FILE = "mails.txt";
 
-/** A channel's latest mail may be repeated whenever the other instance takes charge: at its start, its end, and twice around a pause. */
-private static final int MAX_REPEATS = 5;
+    /** A channel's latest mail may be repeated whenever the other instance takes charge: at its start, its end, and twice around a pause. */
+    private static final int MAX_REPEATS = 5;
 
     private record Mail(String channel, int number, String instance) {
         @Override
