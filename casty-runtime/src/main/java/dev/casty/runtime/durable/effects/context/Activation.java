@@ -54,7 +54,7 @@ public final class Activation {
     public final Inbox inbox;
     public final String path;
     /** The journal generation in which the state was read. */
-    private final long generation;
+    public final long journalGeneration;
 
     /**
      * The reminders of a previous activation that this process has evicted between two attempts, and that would
@@ -81,7 +81,7 @@ public final class Activation {
         persistence = turn.persistence();
         parts = persistence.state().parts();
         path = host.self().path();
-        generation = persistence.ownership().generation();
+        journalGeneration = persistence.ownership().generation();
 
         bookkeeping = new Bookkeeping(this);
         inbox = new Inbox(this);
@@ -100,7 +100,7 @@ public final class Activation {
      * process may have completed a delivery whose attempt is still on its way here.
      */
     public long generation() {
-        return persistence.recovery().tenureOr(generation);
+        return persistence.recovery().tenureOr(journalGeneration);
     }
 
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */

@@ -556,8 +556,12 @@ public final class OutboxSender {
         }
     }
 
-    /** A durable receiver's outcome holds only in its generation, because its commit may be among those that were lost. */
+    /**
+     * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost. A durable receiver also
+     * rejects the attempts of an earlier tenure.
+     */
     private String handoverKey(Destination destination, PendingDelivery delivery) {
-        return (destination.channel.isPipelined() ? activation.generation() + "/" : "") + delivery.entry.id();
+        long generation = destination.channel.isPipelined() ? activation.generation() : activation.journalGeneration;
+        return generation + "/" + delivery.entry.id();
     }
 }
