@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** What happens in one deployment. If it is canceled, the new instance leaves instead of the old one. */
+/** The events of one deployment. If it is canceled, the new instance leaves instead of the old one. */
 record Plan(int number, Versions versions, Traffic traffic, Fault fault, boolean isCanceled) {
     enum Versions {
         CURRENT,

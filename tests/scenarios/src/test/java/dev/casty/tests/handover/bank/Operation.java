@@ -1,6 +1,6 @@
 package dev.casty.tests.handover.bank;
 
-/** What a client can request. Every operation is idempotent. */
+/** The kinds of request. Each is idempotent. */
 public enum Operation {
     /** Returns the number of the target's entries. */
     READ,
