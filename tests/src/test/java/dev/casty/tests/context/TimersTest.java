@@ -150,7 +150,8 @@ class TimersTest {
             puppet.ask(act(ctx -> {
                 ctx.schedule(Duration.ofMillis(10), stashing("once"));
                 ctx.tick(Duration.ofMillis(10), stashing("tick"));
-                ctx.receiveTimeout(Duration.ofMillis(10), stashing("quiet"));
+                // Shorter than the interval, because every tick resets it.
+                ctx.receiveTimeout(Duration.ofMillis(5), stashing("quiet"));
             }));
             sim.advance(Duration.ofMillis(100));
             assertThat(script.log()).contains("stashed once", "stashed tick", "stashed quiet");
