@@ -196,6 +196,28 @@ class HandoverBackgroundWorkTest {
     }
 
     @Test
+    void anActorKeepsItsInstanceWhenTheOtherInstanceHasOnlyDoneItsBackgroundWork() {
+        world.replies.release(ALL);
+        try (var old = start("old");
+                var next = start("new")) {
+            for (int round = 1; round <= 6; round++) {
+                var mail = "new " + round;
+                newsletter(old, 1).ask(new Newsletter.Edit());
+                newsletter(old, 1).ask(new Newsletter.Count());
+                newsletter(old, 1).ask(new Newsletter.Publish(round, round));
+                Eventually.holds(() -> assertThat(world.log).contains(mail));
+                Eventually.holds(() -> assertThat(sql.value("SELECT count(wake_at) FROM $.casty_actor"))
+                        .isEqualTo("0"));
+
+                assertThat(newsletter(old, 1).ask(new Newsletter.Ticks())).isEqualTo(round);
+            }
+            assertThat(newsletter(next, 1).ask(new Newsletter.Edit())).isEqualTo(7);
+            assertThat(newsletter(old, 1).ask(new Newsletter.Edit())).isEqualTo(8);
+        }
+        assertThat(world.log).hasSize(6);
+    }
+
+    @Test
     void anActorWhoseStartOutlastsEveryTenureStillHandlesItsMessage() {
         try (var old = start("old");
                 var next = start("new")) {

@@ -7,6 +7,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Prefix;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,8 @@ final class Newsletter {
     record Tick() {}
 
     record StartTicking() {}
+
+    record Count() {}
 
     record Ticks() {}
 
@@ -68,6 +71,7 @@ final class Newsletter {
 
     private final String test;
     int edits;
+    final Map<String, Integer> authors = new HashMap<>();
     transient int ticks;
 
     Newsletter(String test, int number) {
@@ -108,6 +112,7 @@ final class Newsletter {
 
     @On
     int edit(Edit order) {
+        authors.put("author " + (9 - edits), edits);
         return ++edits;
     }
 
@@ -125,5 +130,10 @@ final class Newsletter {
     @On
     int ticks(Ticks query) {
         return ticks;
+    }
+
+    @On
+    void count(Count order) {
+        ticks++;
     }
 }

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -163,6 +164,14 @@ final class CellEffects implements EffectHost {
             cold.effects.close(isMoving);
             cold.effects = null;
         }
+    }
+
+    /** Removes the effects from the stash of an instance that stays, and that will get them from a newly read state. */
+    static void clearStash(Cell cell) {
+        cell.ensureStash()
+                .removeIf(each -> each instanceof Input input
+                        && input.endsWithInstance()
+                        && input.way().isRetried());
     }
 
     static PersistentActor.TombstoneData beforeDeletion(Cell cell) {

@@ -13,6 +13,7 @@ import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.runtime.storage.tenure.Tenure.Pin;
 import dev.casty.runtime.storage.tenure.TenureGuard;
+import dev.casty.spi.SagaActor;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * all pass here. A cell has a gate only if instances may take turns at the journal. Confined to the actor's thread.
  *
  * <p>Without the lease, the activation is suspended: its messages stay in the mailbox, and its tasks wait here. When it resumes, it compares
- * its state with the journal, and restarts if another instance has changed that. A message always asks for the lease. A task doesn't if a newer
+ * its state with the journal, and restarts if another instance has changed its fields. A message always asks for the lease. A task doesn't if a newer
  * instance is in charge of the class, which continues the stored work as it would after a crash.
  */
 final class LeaseGate {
@@ -188,8 +189,14 @@ final class LeaseGate {
     private void resume() {
         try {
             long tenure = stage == Stage.ACTIVE ? enter() : Tenure.NONE;
-            if (tenure != Tenure.NONE && revalidate(tenure)) {
+            var parts = cell.partsIfAny();
+            if (tenure != Tenure.NONE && revalidate(tenure, instanceToKeep())) {
                 isWanted = false;
+                if (cell.partsIfAny() != parts) {
+                    endEffects();
+                    CellEffects.clearStash(cell);
+                    CellEffects.start(cell);
+                }
                 runTasks();
             } else if (tenure != Tenure.NONE && cell.isRunning()) {
                 Supervisor.of(cell).replaceOutdatedInstance();
@@ -198,6 +205,11 @@ final class LeaseGate {
             stage = Stage.OUTDATED;
             Supervisor.writeFailed(cell, e);
         }
+    }
+
+    /** A saga's decisions depend on its bookkeeping too. */
+    private @Nullable Object instanceToKeep() {
+        return cell.isRunning() && !(cell.instanceIfAny() instanceof SagaActor) ? cell.instanceIfAny() : null;
     }
 
     private long enter() {
@@ -209,15 +221,19 @@ final class LeaseGate {
     }
 
     /** Returns whether the state is current. If not, everything that this activation has derived from it ends. */
-    private boolean revalidate(long tenure) {
-        if (tenure != guard.validIn() && !persistence.recovery().revalidate()) {
+    private boolean revalidate(long tenure, @Nullable Object instance) {
+        if (tenure != guard.validIn() && !persistence.recovery().revalidate(instance)) {
             stage = Stage.OUTDATED;
-            CellEffects.close(cell, false);
-            cell.environment().effects().eventWatches().end(cell.path());
+            endEffects();
             return false;
         }
         guard.validated(tenure);
         return true;
+    }
+
+    private void endEffects() {
+        CellEffects.close(cell, false);
+        cell.environment().effects().eventWatches().end(cell.path());
     }
 
     // ---- starting and stopping, which block because they can't be put off
@@ -244,7 +260,7 @@ final class LeaseGate {
         long before = guard.validIn();
         try {
             long tenure = awaitLease(() -> false);
-            revalidate(tenure);
+            revalidate(tenure, null);
             hasJustStarted = true;
             return tenure != before;
         } finally {
@@ -288,7 +304,7 @@ final class LeaseGate {
     private boolean revalidateForStop() {
         long tenure = awaitLease(() -> guard.tenure.isUncontested(guard.validIn())
                 && persistence.journal().obstacle().isPresent());
-        return tenure == Tenure.NONE || revalidate(tenure);
+        return tenure == Tenure.NONE || revalidate(tenure, null);
     }
 
     /** Ends the activation. Its tasks run nonetheless, because they pass results on to callers and to its successor. */

@@ -136,10 +136,7 @@ final class Lifecycle {
                 cell.replaceInstance(cause);
                 return;
             }
-            cell.ensureStash()
-                    .removeIf(each -> each instanceof Input input
-                            && input.endsWithInstance()
-                            && input.way().isRetried());
+            CellEffects.clearStash(cell);
             cell.cold().leavesTombstone = false;
             recover(cell, instance);
             CellEffects.start(cell);

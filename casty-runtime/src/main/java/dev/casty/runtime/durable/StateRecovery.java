@@ -2,6 +2,7 @@ package dev.casty.runtime.durable;
 
 import dev.casty.StateException;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.storage.tenure.TenureGuard;
@@ -125,6 +126,11 @@ public final class StateRecovery {
         if (previous != null) {
             read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
         }
+        resumeAfter(stored, isFirst);
+        return read;
+    }
+
+    private void resumeAfter(Stored stored, boolean isFirst) {
         writer.resumeAfter(stored.entries());
         effects.invalidateRejected();
         appender.resumeAfter(stored.sequence());
@@ -132,7 +138,6 @@ public final class StateRecovery {
             lookups.reset();
         }
         hasFailedWrite = false;
-        return read;
     }
 
     // ---- failed writes
@@ -166,12 +171,14 @@ public final class StateRecovery {
     /**
      * Compares the state with the journal, and unloads it if another process has changed it. Blocks.
      *
+     * @param instance a running instance that may stay if only the parts have changed, which are then replaced; or null
      * @return false if it has unloaded the state
      * @throws JournalException if the journal can't be read, or has rejected an entry
      */
-    public boolean revalidate() {
+    public boolean revalidate(@Nullable Object instance) {
         pendingRead = null;
-        if (state.tracker() == null) {
+        var current = state.tracker();
+        if (current == null) {
             return true;
         }
         appender.await();
@@ -180,7 +187,28 @@ public final class StateRecovery {
         if (failure != null) {
             throw failure;
         }
-        return isAsStored() || !unload();
+        var stored = new StateRead(appender).await();
+        return stored.sequence() == appender.lastAppended()
+                || instance != null && replaceParts(current, instance, stored)
+                || !unload();
+    }
+
+    private boolean replaceParts(StateTracker<Object> current, Object instance, Stored stored) {
+        long count = stored.sequence() - appender.lastAppended();
+        try {
+            if (current.isDeleted()
+                    || current.needsSnapshot()
+                    || current.hasChangedFields(instance, appender.actor().behaviors())
+                    || !OtherWriter.hasKeptFields(stored.entries(), count, current, instance)) {
+                return false;
+            }
+            current.keepPartsOf(state.decode(stored.entries()));
+        } catch (RuntimeException e) { // from a codec; the restart reports it if it matters
+            return false;
+        }
+        snapshots.reset();
+        resumeAfter(stored, false);
+        return true;
     }
 
     /** Drops the state, so that nothing more is written from it. Returns false if it wasn't loaded. */

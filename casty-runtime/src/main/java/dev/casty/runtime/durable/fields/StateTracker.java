@@ -10,13 +10,17 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.tracked.TrackedCollection;
 import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.request.RequestRow;
+import dev.casty.spi.Detection;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,6 +175,16 @@ public final class StateTracker<A> {
                 || state.encodeIfChanged(stack) != null;
     }
 
+    /** Whether a field is a hash table of values, whose order in the journal matters neither to the instance nor to its edits. */
+    public boolean isUnordered(A actor, String name) {
+        int field = state.type.numberOf(name);
+        return field >= 0
+                && state.type.detection(field) == Detection.EDITS
+                && FieldContents.of(state.type, actor, field).collection() instanceof TrackedCollection tracked
+                && (tracked.delegate().getClass() == HashMap.class
+                        || tracked.delegate().getClass() == HashSet.class);
+    }
+
     public boolean hasChangedParts() {
         var changes = state.parts == null ? null : state.parts.changes(state.encoder);
         return changes != null && changes.needsEntry();
@@ -287,9 +301,9 @@ public final class StateTracker<A> {
         return state.parts;
     }
 
-    /** Takes over the parts of the tracker that this one replaces, because they include unwritten outcomes. */
-    public void keepPartsOf(StateTracker<A> previous) {
-        state.parts = previous.state.parts;
+    /** Takes over the parts of another tracker of the same state, whose parts are newer. */
+    public void keepPartsOf(StateTracker<A> other) {
+        state.parts = other.state.parts;
     }
 
     /** Whether an entry names the actor's class, as its first change and every snapshot do. */
