@@ -7,6 +7,7 @@ import dev.casty.codec.Codecs;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
 import dev.casty.runtime.durable.transaction.HoldRequest;
+import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.runtime.storage.StableHash;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
@@ -30,7 +31,8 @@ public final class MessageTable {
                     MessageCodecs.builder()
                             .message(CallSignal.NAME, CallSignal.CODEC, Codecs.BOOLEAN)
                             .build()),
-            new RuntimeMessage(HoldRequest.class, HoldRequest.CODECS));
+            new RuntimeMessage(HoldRequest.class, HoldRequest.CODECS),
+            new RuntimeMessage(LookupRequest.class, LookupRequest.CODECS));
 
     private record RuntimeMessage(Class<?> type, MessageCodecs codecs) {}
 

@@ -207,6 +207,9 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handleSystem(SystemMessage message) {
+        if (persistence() != null) {
+            turn().settleQueuedCommits();
+        }
         switch (message) {
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();

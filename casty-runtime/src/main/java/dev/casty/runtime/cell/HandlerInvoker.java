@@ -29,6 +29,7 @@ import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.transaction.HoldRequest;
+import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.LimitSettings;
@@ -337,7 +338,11 @@ final class HandlerInvoker {
 
     /** Answers a {@link RuntimeRequest}. A transaction's hold returns when that has ended. */
     static void answer(Cell cell, Ask ask) {
-        if (!(ask.message() instanceof HoldRequest request)) {
+        if (ask.message() instanceof LookupRequest lookup) {
+            if (!lookup.start(ask, cell.lookupsIfRunning())) {
+                ask.complete(false);
+            }
+        } else if (!(ask.message() instanceof HoldRequest request)) {
             CellEffects.answerEventRequest(cell, ask);
         } else if (cell.hasDurableState()) {
             recordActivity(cell.cold());

@@ -303,6 +303,13 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     }
 
     @Override
+    public final void beforeQuery() {
+        if (turn().hasQueuedCommits()) {
+            turn().persistence().awaitReceipts(0);
+        }
+    }
+
+    @Override
     public final void afterBlocking() {
         var persistence = persistence();
         if (persistence != null) {

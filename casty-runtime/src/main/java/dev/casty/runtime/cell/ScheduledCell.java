@@ -4,6 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -27,6 +28,8 @@ import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.RequestLookups;
+import dev.casty.runtime.durable.transaction.HoldRequest;
+import dev.casty.runtime.durable.transaction.LookupRequest;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -47,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
  * before it checks the cell's state, while the cell publishes its state before it checks for messages.
  */
-abstract class ScheduledCell extends NamedCell implements Task {
+abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.Source {
     private static final VarHandle SUSPENDED;
     private static final VarHandle SYSTEM_MAIL;
     private static final VarHandle STATE;
@@ -182,7 +185,14 @@ abstract class ScheduledCell extends NamedCell implements Task {
             if (lookups != null) {
                 lookups.start(attempt);
             }
+        } else if (element instanceof Ask ask && ask.message() instanceof LookupRequest lookup) {
+            lookup.start(ask, lookups());
         }
+    }
+
+    @Override
+    public final @Nullable RequestLookups lookupsIfRunning() {
+        return is(CellState.RUNNING) ? lookups() : null;
     }
 
     private @Nullable RequestLookups lookups() {
@@ -482,6 +492,10 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     private boolean mustWait(Object element) {
+        var turn = cold().turn;
+        if (turn != null && turn.hasQueuedCommits() && turn.putsOff(isOfTransaction(element))) {
+            return true;
+        }
         var gate = cold().gate;
         var lookups = element instanceof RequestAttempt ? lookups() : null;
         return lookups != null
@@ -489,7 +503,12 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 || gate != null && !gate.admits(element);
     }
 
-    /** An element that waits for the lease or for the lookup of its id stays first in line, and a system message resumes the cell. */
+    private static boolean isOfTransaction(Object element) {
+        return element instanceof Ask ask
+                && (ask.message() instanceof HoldRequest || ask.message() instanceof LookupRequest);
+    }
+
+    /** An element that waits for queued commits, the lease or the lookup of its id stays first in line, and a system message resumes the cell. */
     private boolean putBackUntilReady(Object element, boolean external) {
         if (!mustWait(element)) {
             return false;

@@ -58,6 +58,11 @@ public final class DeferredEffects {
         return queue.hasCurrent(DeferredEffect::reachesDurableActor);
     }
 
+    /** Whether an effect of an earlier turn waits for the journal, and then needs the actor's thread. */
+    public boolean hasWaiting() {
+        return !queue.isEmpty();
+    }
+
     public void hold(DeferredEffect effect) {
         queue.add(effect);
     }

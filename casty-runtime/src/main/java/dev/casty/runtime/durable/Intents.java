@@ -71,6 +71,11 @@ final class Intents implements DeferredEffect {
         return !undo.isEmpty();
     }
 
+    /** Whether the turn does anything that reading the state again would not undo. */
+    boolean hasActions() {
+        return hasUndo() || !deferred.isEmpty() || deletes || stops || stackReset != null;
+    }
+
     /** Performs the deferred actions, in order. */
     void act() {
         var actions = deferred;

@@ -88,7 +88,10 @@ final class JournalAppender {
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.actor = actor;
-        isOutdated = tenure == null ? CommitEntry.NEVER_OUTDATED : () -> failure != null || tenure.isBusyElsewhere();
+        // The entries of a lost state have outcomes of their own, which their fencing tokens decide.
+        isOutdated = tenure == null
+                ? () -> failure != null && !(failure instanceof StateLostException)
+                : () -> failure != null || tenure.isBusyElsewhere();
     }
 
     void append(Entry.Kind kind, byte[] payload, Attachments attached) {
@@ -151,6 +154,9 @@ final class JournalAppender {
 
     /** Passes the entries that a task appends to the stage instead of the journal. The stage must complete their receipts. */
     void divert(Consumer<Commit> to, Runnable task) {
+        latest =
+                null; // or this part of the transaction would be committed with an earlier entry, and without the
+                      // others
         stage = to;
         try {
             task.run();
@@ -317,8 +323,12 @@ final class JournalAppender {
 
     /** Blocks uninterruptibly until every entry has its receipt, which takes no longer than a write. */
     void await() {
+        awaitAllBut(0);
+    }
+
+    void awaitAllBut(int lastEntries) {
         waiter = Thread.currentThread();
-        parkUntil(this::hasAllReceipts);
+        parkUntil(() -> outstandingReceipts <= lastEntries);
         waiter = null;
     }
 

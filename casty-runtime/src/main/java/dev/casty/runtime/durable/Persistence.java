@@ -67,7 +67,7 @@ public final class Persistence {
         state = new LoadedState(actor, type);
         writer = new StateWriter(appender, snapshots);
         effects = new DeferredEffects(appender);
-        lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
+        lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender, effects);
         recovery = new StateRecovery(appender, snapshots, state, writer, effects, lookups, tenure);
         EffectHolder.enable();
     }
@@ -319,8 +319,12 @@ public final class Persistence {
     }
 
     boolean hasChanges() {
+        return hasChangedParts() || hasChangedFields();
+    }
+
+    public boolean hasChangedFields() {
         var current = state.tracker();
-        return hasChangedParts() || current != null && current.hasChangedFields(actor.instance(), actor.behaviors());
+        return current != null && current.hasChangedFields(actor.instance(), actor.behaviors());
     }
 
     boolean hasChangedParts() {
@@ -375,6 +379,15 @@ public final class Persistence {
         if (failure != null) {
             throw failure;
         }
+    }
+
+    /** Blocks until the entries that the journal has got have an outcome. */
+    public void awaitReceipts(int stagedEntries) {
+        appender.awaitAllBut(stagedEntries);
+    }
+
+    public boolean hasAllReceipts() {
+        return appender.hasAllReceipts();
     }
 
     /** Whether the state was deleted without leaving a tombstone. */

@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lookup may miss a row that was not yet durable when it started. The ids of such <i>recent</i> rows are kept here.
  * Each lookup records the last durable entry, and is repeated if ids of later entries have been forgotten since.
+ *
+ * <p>A transaction looks its id up <i>ahead</i> of its hold, so newer lookups may overtake that one. The ids that it may have missed stay until it
+ * is used.
  */
 public final class RequestLookups {
     /** The entry number of a row that may not have been appended yet. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
+    private static final int MAX_AHEAD = 256;
+
     private final RequestStore store;
     private final String storedPath;
     private final JournalAppender appender;
+    private final DeferredEffects effects;
 
     /** Changes when earlier lookups become invalid. Null while the previous activation may still be writing. */
     private volatile @Nullable Object epoch;
@@ -35,6 +41,16 @@ public final class RequestLookups {
 
     /** The rows of the entries up to this number are no longer among the recent ones. */
     private long forgottenUpTo;
+
+    /** The lookups that wait for their transaction's hold, by id and oldest first; null if there are none. Guarded by this object's lock. */
+    private @Nullable SequencedMap<String, Lookup> ahead;
+
+    /** An actor in this process. Thread-safe. */
+    public interface Source {
+        /** Returns null unless the actor is running on a journal with a table of requests. */
+        @Nullable
+        RequestLookups lookupsIfRunning();
+    }
 
     /** The lookup for one attempt. */
     private static final class Lookup {
@@ -46,6 +62,7 @@ public final class RequestLookups {
 
         final CompletableFuture<Optional<RequestRow>> row;
         boolean isAwaited;
+        boolean mayBeAbandoned;
 
         Lookup(Object epoch, long lastDurable, boolean isRepeated, CompletableFuture<Optional<RequestRow>> row) {
             this.epoch = epoch;
@@ -55,10 +72,11 @@ public final class RequestLookups {
         }
     }
 
-    RequestLookups(RequestStore store, String storedPath, JournalAppender appender) {
+    RequestLookups(RequestStore store, String storedPath, JournalAppender appender, DeferredEffects effects) {
         this.store = store;
         this.storedPath = storedPath;
         this.appender = appender;
+        this.effects = effects;
     }
 
     /** Whether answered requests can be stored as rows now. */
@@ -82,7 +100,7 @@ public final class RequestLookups {
     public void start(RequestAttempt attempt) {
         var current = epoch;
         if (current != null && needsLookup(attempt)) {
-            attempt.startLookup(() -> newLookup(attempt, current, false));
+            attempt.startLookup(() -> newLookup(attempt.tag().name(), current, false));
         }
     }
 
@@ -90,24 +108,20 @@ public final class RequestLookups {
         return attempt.tag().kind() == RequestTag.Kind.ID && store.isEnabled();
     }
 
-    private Lookup newLookup(RequestAttempt attempt, Object inEpoch, boolean isRepeated) {
+    private Lookup newLookup(String id, Object inEpoch, boolean isRepeated) {
         long lastDurable = appender.lastDurable();
-        return new Lookup(
-                inEpoch,
-                lastDurable,
-                isRepeated,
-                store.find(storedPath, attempt.tag().name()));
+        return new Lookup(inEpoch, lastDurable, isRepeated, store.find(storedPath, id));
     }
 
     /** Whether the next attempt has to wait for its lookup. If so, the callback runs on any thread when that is done. */
     public boolean mustWait(RequestAttempt attempt, Runnable whenDone) {
         var current = Objects.requireNonNull(epoch, "epoch");
-        var lookup =
-                (Lookup) attempt.startLookup(() -> needsLookup(attempt) ? newLookup(attempt, current, false) : null);
+        var lookup = (Lookup) attempt.startLookup(
+                () -> needsLookup(attempt) ? newLookup(attempt.tag().name(), current, false) : null);
         if (lookup == null) {
             return false;
         } else if (lookup.epoch != current || lookup.lastDurable < forgottenUpTo) {
-            lookup = newLookup(attempt, current, true);
+            lookup = newLookup(attempt.tag().name(), current, true);
             attempt.replaceLookup(lookup);
         }
         if (lookup.row.isDone()) {
@@ -134,7 +148,49 @@ public final class RequestLookups {
             throw failure instanceof JournalException known ? known : new JournalException(failure.toString(), failure);
         }
         forgetUpTo(lookup.isRepeated ? forgottenUpTo : lookup.lastDurable);
-        return lookup.row.join().orElse(null);
+        var row = lookup.row.join().orElse(null);
+        if (row == null && recent.getOrDefault(attempt.tag().name(), UNKNOWN) <= lookup.lastDurable) {
+            recent.remove(attempt.tag().name()); // it was rolled back
+        }
+        return row;
+    }
+
+    // ---- lookups ahead of a hold
+
+    /** Starts the lookup of a transaction's id, or returns null if that is not possible yet. Thread-safe. */
+    public @Nullable CompletableFuture<?> startAhead(String id) {
+        var current = epoch;
+        if (current == null || !store.isEnabled()) {
+            return null;
+        }
+        var lookup = newLookup(id, current, false);
+        synchronized (this) {
+            ahead = ahead == null ? new LinkedHashMap<>(2) : ahead;
+            ahead.putLast(id, lookup);
+            if (ahead.size() > MAX_AHEAD) {
+                ahead.pollFirstEntry();
+            }
+        }
+        return lookup.row;
+    }
+
+    /** Removes and returns such a lookup for {@link RequestAttempt#replaceLookup}, or returns null if there is none. */
+    public synchronized @Nullable Object takeAhead(String id) {
+        var lookup = ahead == null ? null : ahead.remove(id);
+        ahead = ahead == null || ahead.isEmpty() ? null : ahead;
+        return lookup;
+    }
+
+    /** Drops the lookups that were already unused at the previous call. Their transactions have probably ended without a hold. */
+    public synchronized void dropAbandoned() {
+        if (ahead != null) {
+            ahead.values().removeIf(each -> each.mayBeAbandoned);
+            ahead.values().forEach(each -> each.mayBeAbandoned = true);
+        }
+    }
+
+    private synchronized long oldestAhead() {
+        return ahead == null || ahead.isEmpty() ? UNKNOWN : ahead.firstEntry().getValue().lastDurable;
     }
 
     // ---- recent rows
@@ -158,16 +214,23 @@ public final class RequestLookups {
         forgetUpTo(appender.lastDurable());
     }
 
-    /** Must be called between two changes. */
     private void forgetUpTo(long entry) {
+        if (!effects.isInTransaction()) { // whose earlier asks have added rows that no entry has yet
+            numberRecent();
+        }
+        long limit = Math.min(entry, oldestAhead());
+        while (!recent.isEmpty() && recent.firstEntry().getValue() <= limit) {
+            forgottenUpTo = recent.pollFirstEntry().getValue();
+        }
+    }
+
+    /** Must be called between two changes. */
+    void numberRecent() {
         for (var each : recent.reversed().entrySet()) {
             if (each.getValue() != UNKNOWN) {
                 break;
             }
             each.setValue(appender.lastChange());
-        }
-        while (!recent.isEmpty() && recent.firstEntry().getValue() <= entry) {
-            forgottenUpTo = recent.pollFirstEntry().getValue();
         }
     }
 

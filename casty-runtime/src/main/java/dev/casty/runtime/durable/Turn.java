@@ -15,6 +15,7 @@ import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.transaction.TransactionAbortedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -64,6 +65,8 @@ public final class Turn {
 
     /** The cause of a rollback after which the instance has to be replaced nonetheless. */
     private @Nullable Throwable staleCause;
+
+    private boolean hasQueuedCommits;
 
     public Turn(TurnHost actor, Persistence persistence) {
         this.actor = actor;
@@ -574,6 +577,10 @@ public final class Turn {
 
     /** Begins the turn in which a transaction's messages {@linkplain #run(Input) run}. */
     public void beginTransaction() {
+        var lookups = persistence.lookups();
+        if (lookups != null) {
+            lookups.numberRecent();
+        }
         persistence.keepBaselines(actor.instance());
         effects().begin();
         effects().setInTransaction(true);
@@ -620,6 +627,7 @@ public final class Turn {
                 fields != Fields.CURRENT || actor.actorType().mayHoldDerivedState() || collected().isIrreversible;
         collected().resetStack();
         var behaviors = actor.behaviors();
+        fields = Fields.ABORTED;
         fail(cause);
         persistence.settle();
         if (!needsRestart) {
@@ -627,6 +635,56 @@ public final class Turn {
         }
         if (needsRestart || wereRecreated(behaviors)) {
             actor.replaceInstance(cause);
+        }
+    }
+
+    // ---- transactions that end when their commit is queued
+
+    /** Whether {@link #abortPrepared} can still undo the prepared transaction after its turn has ended. */
+    public boolean canAbortLater() {
+        return effects().isHolding()
+                && !collected().hasActions()
+                && (!collected().isIrreversible || actor.actorType().mayHoldDerivedState());
+    }
+
+    /** Ends a prepared transaction before its outcome is known. Only other transactions may follow until then, because they can be aborted too. */
+    public void endQueued() {
+        hasQueuedCommits = true;
+        endTransaction(() -> {});
+    }
+
+    public boolean hasQueuedCommits() {
+        return hasQueuedCommits;
+    }
+
+    /** Returns whether a message must wait for {@link #settleQueuedCommits}, which is then requested. */
+    public boolean putsOff(boolean isOfTransaction) {
+        boolean mustWait = !isOfTransaction || persistence.writeFailure() != null;
+        if (mustWait) {
+            actor.settleSoon();
+        }
+        return mustWait;
+    }
+
+    /** Blocks until the queued commits have an outcome, and undoes those that have failed. */
+    public void settleQueuedCommits() {
+        if (!hasQueuedCommits) {
+            return;
+        }
+        hasQueuedCommits = false;
+        persistence.awaitReceipts(0);
+        var failure = persistence.writeFailure();
+        if (failure == null) {
+            return;
+        }
+        persistence.settle();
+        if (fields != Fields.CURRENT) {
+            return; // a handler has failed since, and the next instance reads the state
+        } else if (failure.getCause() instanceof TransactionAbortedException aborted) {
+            abortPrepared(aborted);
+        } else {
+            fields = Fields.ABORTED;
+            actor.writeRejected(failure);
         }
     }
 }

@@ -27,7 +27,8 @@ class RequestLookupsTest {
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appender =
             new JournalAppender(new StubActor(), "/account", journal, new ManualDispatcher(), null);
-    private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender);
+    private final DeferredEffects effects = new DeferredEffects(appender);
+    private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender, effects);
 
     @BeforeEach
     void activate() {
@@ -63,6 +64,41 @@ class RequestLookupsTest {
 
         assertThat(lookups.isRecent("a")).isFalse();
         assertThat(rowOf(repetition)).isNotNull();
+    }
+
+    @Test
+    void anIdStaysRecentForALookupAheadOfAHoldUntilThatIsAbandoned() {
+        var unused = lookups.startAhead("a");
+        commit("a");
+
+        lookups.dropAbandoned();
+        rowOf(queue("b"));
+        assertThat(lookups.isRecent("a")).isTrue();
+
+        lookups.dropAbandoned();
+        rowOf(queue("c"));
+        assertThat(lookups.isRecent("a")).isFalse();
+        assertThat(lookups.takeAhead("a")).isNull();
+    }
+
+    @Test
+    void aLookupAheadOfAHoldDoesNotKeepARolledBackIdFromBeingUsed() {
+        var unused = lookups.startAhead("other");
+        commit("a");
+        lookups.added("rolled back");
+
+        assertThat(rowOf(queue("rolled back"))).isNull();
+        assertThat(lookups.isRecent("rolled back")).isFalse();
+    }
+
+    @Test
+    void aTransactionsSecondAskDoesNotForgetTheIdOfItsFirst() {
+        effects.setInTransaction(true);
+        lookups.added("a");
+
+        rowOf(queue("a;ask=1"));
+
+        assertThat(lookups.isRecent("a")).isTrue();
     }
 
     private RequestAttempt queue(String id) {

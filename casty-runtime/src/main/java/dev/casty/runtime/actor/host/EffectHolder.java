@@ -17,6 +17,9 @@ public interface EffectHolder {
     /** Signals that the handler is running again. */
     void afterBlocking();
 
+    /** Waits until the commits of the transactions that precede the running one have an outcome, so that a query sees their rows. */
+    void beforeQuery();
+
     /** Returns the observer of a transaction that the running handler starts, or null. */
     @Nullable
     TransactionObserver transactionObserver();

@@ -1,6 +1,7 @@
 package dev.casty.runtime.actor.send;
 
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
@@ -52,8 +53,11 @@ public final class TransactionBlock {
      */
     public static void beforeQuery() {
         var block = current();
+        var handler = EffectHolder.current();
         if (block != null) {
             block.holdParticipants.run();
+        } else if (handler != null) {
+            handler.beforeQuery();
         }
     }
 

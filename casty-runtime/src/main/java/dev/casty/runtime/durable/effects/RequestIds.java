@@ -77,6 +77,7 @@ final class RequestIds {
         }
         if (trim == null) {
             trim = new ActivationTimer(activation, () -> {
+                recent.dropAbandoned();
                 if (!activation.host.hasMessages()) {
                     recent.forgetDurable();
                 }

@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.transaction;
 import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
@@ -17,7 +16,6 @@ import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
 import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
-import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.TransactionTarget;
@@ -152,6 +150,9 @@ final class Coordinator implements TransactionTarget {
         if (doom == null) {
             outsideBlock(() -> {
                 holdAll(participants);
+                if (transactions.holds().haveOneQueue()) { // a confirmation waits for the participant's queued commits
+                    participants.forEach(each -> require(each.perform(new Step.Confirm())));
+                }
                 return null;
             });
         }
@@ -332,42 +333,15 @@ final class Coordinator implements TransactionTarget {
     }
 
     private void commit(List<CommitEntry> entries) {
+        isCommitting = true;
         if (entries.isEmpty()) {
-            isCommitting = true;
             end(Step.Outcome.COMMITTED);
         } else {
-            await(submit(entries));
+            await(new PendingCommit(transactions.journal(), participants, entries).submit());
         }
     }
 
-    /** The receipt releases the participants, because the caller may stop waiting for it. */
-    private CompletableFuture<Boolean> submit(List<CommitEntry> entries) {
-        var written = new CompletableFuture<Boolean>();
-        var commit = new Commit(entries, new Receipt() {
-            @Override
-            public void safe() {
-                end(Step.Outcome.COMMITTED);
-                written.complete(true);
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                boolean isInDoubt = transactions.mayHaveCommitted(cause);
-                end(isInDoubt ? Step.Outcome.UNKNOWN : Step.Outcome.ABORTED);
-                written.completeExceptionally(isInDoubt ? inDoubt(String.valueOf(cause.getMessage()), cause) : cause);
-            }
-        });
-        isCommitting = true;
-        try {
-            commit.submitTo(transactions.journal());
-        } catch (RuntimeException | Error e) {
-            end(Step.Outcome.UNKNOWN);
-            written.completeExceptionally(inDoubt(Descriptions.describe(e), e));
-        }
-        return written;
-    }
-
-    private void await(CompletableFuture<Boolean> written) {
+    private void await(CompletableFuture<StepResult> written) {
         ending = Ending.IN_DOUBT;
         transactions.journal().help(written::isDone);
         if (!transactions.holds().waits.await(written, deadlineNanos)) {
@@ -376,18 +350,13 @@ final class Coordinator implements TransactionTarget {
                     null);
         } else if (written.isCompletedExceptionally()) {
             var cause = written.exceptionNow();
-            throw cause instanceof TransactionInDoubtException
-                    ? inDoubt(cause)
-                    : exceptionOf(new Failed(
-                            Transactions.isTemporary(cause) ? Kind.TEMPORARY : Kind.PERMANENT,
-                            String.valueOf(cause.getMessage()),
-                            cause));
+            throw inDoubt(
+                    cause instanceof JournalException
+                            ? String.valueOf(cause.getMessage())
+                            : Descriptions.describe(cause),
+                    cause);
         }
-    }
-
-    /** Returns a copy with the caller's stack trace. */
-    private static TransactionInDoubtException inDoubt(Throwable fromJournal) {
-        return new TransactionInDoubtException(String.valueOf(fromJournal.getMessage()), fromJournal.getCause());
+        require(written.resultNow());
     }
 
     static TransactionInDoubtException inDoubt(String reason, @Nullable Throwable cause) {

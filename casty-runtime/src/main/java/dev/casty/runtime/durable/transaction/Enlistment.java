@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.transaction;
 import dev.casty.AskCycleException;
 import dev.casty.AskException;
 import dev.casty.codec.CodecException;
+import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.host.ActorEndpoint;
@@ -14,11 +15,12 @@ import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A coordinator's connection to one participant. Confined to the coordinator's thread, except for {@link #end}. */
+/** A coordinator's connection to one participant. Confined to the coordinator's thread, except for {@link #end} and {@link #settle}. */
 final class Enlistment {
     final String path;
     final ActorEndpoint endpoint;
@@ -32,6 +34,9 @@ final class Enlistment {
 
     /** The node that has granted the hold, or null. */
     private @Nullable String holder;
+
+    /** Empty unless the hold ends when the commit is queued. */
+    private List<Receipt> receipts = List.of();
 
     /** A step whose result may not have arrived yet. */
     record Sent(Step step, CompletableFuture<Portable<StepResult>> result) {}
@@ -140,7 +145,11 @@ final class Enlistment {
 
     private StepResult decode(Step step, Portable<StepResult> result) {
         try {
-            return result.value(bytes -> format.readResult(step, bytes));
+            var value = result.value(bytes -> format.readResult(step, bytes));
+            if (value instanceof StepResult.Confirmed confirmed) {
+                receipts = confirmed.receipts();
+            }
+            return value;
         } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
             return new Failed(Kind.PERMANENT, "the answer of " + path + " can't be used: " + e.getMessage(), e);
         }
@@ -158,6 +167,24 @@ final class Enlistment {
     void end(Step.Outcome outcome) {
         if (isHeld()) {
             send(new Step.End(outcome));
+        }
+    }
+
+    /** Called once the journal has the commit. */
+    void queued() {
+        if (!receipts.isEmpty()) {
+            end(Step.Outcome.QUEUED);
+        }
+    }
+
+    /** Passes on the outcome of a commit that the journal has got. */
+    void settle(Step.Outcome outcome) {
+        if (receipts.isEmpty()) {
+            end(outcome);
+        } else if (outcome == Step.Outcome.COMMITTED) {
+            receipts.forEach(Receipt::safe);
+        } else {
+            receipts.forEach(each -> each.failed(HeldState.failureOf(outcome)));
         }
     }
 

@@ -1,19 +1,33 @@
 package dev.casty.runtime.durable.transaction;
 
+import dev.casty.AskException;
+import dev.casty.runtime.actor.ask.FutureAsk;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.turn.CurrentWay;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.durable.RequestLookups;
 import dev.casty.runtime.durable.transaction.StartQueue.Ticket;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import dev.casty.spi.GeneratedRef;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one attempt of a transaction through the {@link StartQueue} when it needs its first hold. Confined to the caller's thread. */
+/** Takes one attempt of a transaction through the {@link StartQueue} and the lookups of its id, when it needs its first hold. Confined to the caller's thread. */
 final class Entrance {
+    /** After this time, the request for the hold finds out why a participant doesn't answer. */
+    private static final long MAX_LOOKUP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Transactions transactions;
+    private final List<GeneratedRef> participants;
+    private final String id;
     private final List<String> paths;
     private final boolean queuesForAll;
     private final long deadlineNanos;
@@ -25,9 +39,16 @@ final class Entrance {
      *
      * @param queuesForAll whether to wait even for a busy participant that the block may never ask
      */
-    Entrance(Transactions transactions, List<String> paths, boolean queuesForAll, long deadlineNanos) {
+    Entrance(
+            Transactions transactions,
+            List<GeneratedRef> participants,
+            String id,
+            boolean queuesForAll,
+            long deadlineNanos) {
         this.transactions = transactions;
-        this.paths = paths;
+        this.participants = participants;
+        this.id = id;
+        paths = participants.stream().map(GeneratedRef::path).toList();
         this.queuesForAll = queuesForAll;
         this.deadlineNanos = deadlineNanos;
         timeoutNanos = deadlineNanos - transactions.holds().waits.nanoTime();
@@ -39,7 +60,7 @@ final class Entrance {
                 || Runner.currentTask() instanceof SendingActor actor && actor.receivedMark() != null;
     }
 
-    /** Requests the hold of a participant, once the transaction may start. Blocks. */
+    /** Requests the hold of a participant, once the transaction may start and has looked its id up. Blocks. */
     StepResult acquire(String path, Supplier<StepResult> request) {
         var queue = transactions.starts;
         boolean isFirst = ticket == null;
@@ -56,12 +77,46 @@ final class Entrance {
                                     + " is overloaded or unavailable",
                             null);
         }
+        if (isFirst && !id.isEmpty() && transactions.hasRequestTable()) {
+            lookUpId();
+        }
         queue.acquiring(ticket, path, 1);
         try {
             return request.get();
         } finally {
             queue.acquiring(ticket, path, -1);
         }
+    }
+
+    private void lookUpId() {
+        var waits = transactions.holds().waits;
+        long now = waits.nanoTime();
+        long nanosLeft = Math.max(1, deadlineNanos - now);
+        var lookups = new CompletableFuture<?>[participants.size()];
+        Arrays.setAll(
+                lookups, at -> startLookup((ActorEndpoint) participants.get(at).target(), nanosLeft));
+        waits.await(CompletableFuture.allOf(lookups), now + Math.min(MAX_LOOKUP_NANOS, nanosLeft / 4));
+    }
+
+    private CompletableFuture<?> startLookup(ActorEndpoint participant, long timeoutNanos) {
+        var lookups = participant instanceof HostedPath local && local.resolve() instanceof RequestLookups.Source actor
+                ? actor.lookupsIfRunning()
+                : null;
+        var direct = lookups == null ? null : lookups.startAhead(id);
+        if (direct != null) {
+            return direct;
+        }
+        var system = transactions.holds().system;
+        var ask = FutureAsk.of(new LookupRequest(id), participant, system);
+        var done = new CompletableFuture<Boolean>();
+        ((FutureAsk.Reply) ask.future()).continueWith((reply, failure) -> done.complete(true));
+        ask.timeOutAfter(Duration.ofNanos(timeoutNanos), system.scheduler());
+        try {
+            participant.deliver(ask);
+        } catch (AskException refused) {
+            ask.fail(() -> refused);
+        }
+        return done;
     }
 
     private boolean awaitLease() {

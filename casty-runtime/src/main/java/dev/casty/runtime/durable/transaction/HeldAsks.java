@@ -17,7 +17,9 @@ import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -49,6 +51,9 @@ final class HeldAsks {
     private final List<RequestMessage> answered = new ArrayList<>(1);
 
     private @Nullable Throwable refusal;
+
+    /** The lookups so far, by id. */
+    private final Map<String, @Nullable Object> lookedUp = new HashMap<>(2);
 
     /** Receives the answer to one ask. */
     private final class Answer implements RequestAttempt.Caller {
@@ -142,12 +147,23 @@ final class HeldAsks {
 
     private void lookUp(RequestAttempt ask) {
         var lookups = turn.persistence().lookups();
+        if (lookups == null) {
+            return;
+        }
+        var id = ask.tag().name();
+        if (ask.startLookup(() -> lookedUp.get(id)) == null) {
+            var ahead = lookups.takeAhead(id);
+            if (lookups.isRecent(id)) {
+                turn.persistence().awaitWrites(); // so that a new lookup finds the row
+            } else if (ahead != null) {
+                ask.replaceLookup(ahead);
+            }
+        }
         var done = new CompletableFuture<Boolean>();
-        if (lookups != null
-                && lookups.mustWait(ask, () -> done.complete(true))
-                && !holds.waits.await(done, deadlineNanos)) {
+        if (lookups.mustWait(ask, () -> done.complete(true)) && !holds.waits.await(done, deadlineNanos)) {
             throw new JournalUnavailableException("the id of the transaction could not be looked up in time", null);
         }
+        lookedUp.put(id, ask.lookup());
     }
 
     private Ending run(Input input) {

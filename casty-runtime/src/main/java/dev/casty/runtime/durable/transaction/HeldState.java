@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.WatchedInstance;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a participant during a {@link Hold}, which is one {@link Turn}. Its changes are encoded only when it is prepared, so an
  * earlier abort is an ordinary rollback, and a later one reads the state again. Confined to the actor's thread.
+ *
+ * <p>In a single process, the hold may begin while the commits of earlier transactions are only queued. Its own entries can't be committed
+ * without those, because of their sequence numbers. Every other result waits until they are durable.
  */
 final class HeldState {
     private final Turn turn;
@@ -32,11 +36,13 @@ final class HeldState {
     private final Waits waits;
     private final long deadlineNanos;
     private final HeldAsks asks;
+    private final boolean hasOneQueue;
 
-    /** The entries that the coordinator commits. This participant completes their receipts. */
+    /** The entries that the coordinator commits. This participant completes their receipts, unless its hold ends before. */
     private final List<Commit> staged = new ArrayList<>(1);
 
     private Phase phase = Phase.ENDED;
+    private boolean endsWhenQueued;
 
     /** Null unless a callback of an earlier handler may change the fields during the hold. */
     private @Nullable WatchedInstance watched;
@@ -52,6 +58,7 @@ final class HeldState {
         this.deadlineNanos = deadlineNanos;
         persistence = turn.persistence();
         waits = holds.waits;
+        hasOneQueue = holds.haveOneQueue();
         asks = new HeldAsks(holds, turn, effects, attempt, deadlineNanos);
     }
 
@@ -63,22 +70,22 @@ final class HeldState {
         return phase == Phase.PREPARED;
     }
 
+    boolean endsWhenQueued() {
+        return endsWhenQueued;
+    }
+
     boolean hasEntries() {
         return !staged.isEmpty();
     }
 
-    /** Waits until all earlier entries are durable, and releases their effects. Returns null if the hold has begun. */
+    /** Returns null if the hold has begun. */
     @Nullable
     Failed begin() {
         turn.beforeTransaction();
         try {
-            persistence.awaitWrites();
-            var failure = persistence.settle();
-            if (failure != null) {
-                turn.actor().failed(new ActorFailure(failure, null), false);
-                return unavailable(failure);
+            if (!turn.hasQueuedCommits() || persistence.effects().hasWaiting()) {
+                finishEarlierTurns();
             }
-            persistence.awaitWrites(); // settling may have appended a snapshot
         } catch (JournalException e) { // the actor settles that after this message
             return unavailable(e);
         }
@@ -90,10 +97,24 @@ final class HeldState {
         return null;
     }
 
+    /** Waits until all entries are durable, and releases their effects, for which another participant may be waiting. */
+    private void finishEarlierTurns() {
+        persistence.awaitWrites();
+        var failure = persistence.settle();
+        if (failure != null) {
+            turn.actor().failed(new ActorFailure(failure, null), false);
+            throw failure;
+        }
+        persistence.awaitWrites(); // settling may have appended a snapshot
+    }
+
     StepResult perform(Step step) {
         StepResult result;
         try {
             result = performNow(step);
+            if (turn.hasQueuedCommits() && mustRestOnStoredState(step, result)) {
+                persistence.awaitWrites();
+            }
         } catch (JournalException e) {
             result = unavailable(e);
 
@@ -105,6 +126,19 @@ final class HeldState {
             abort();
         }
         return result;
+    }
+
+    private boolean mustRestOnStoredState(Step step, StepResult result) {
+        return switch (result) {
+            case Failed failed -> true;
+            case Confirmed confirmed -> confirmed.entries().isEmpty();
+            // An earlier program may ask an actor only to lock it, and then read its rows with its own SQL.
+            case StepResult.Replied replied ->
+                step instanceof Step.Handle
+                        && !Policy.isStrict(turn.actor().actorType())
+                        && !persistence.hasAllReceipts()
+                        && !persistence.hasChangedFields();
+        };
     }
 
     private StepResult performNow(Step step) {
@@ -131,15 +165,18 @@ final class HeldState {
 
     private Confirmed confirm() {
         var earlier = asks.earlierRun();
-        if (persistence.recovery().isInDoubt() && !persistence.recovery().isAsStored()) {
-            throw new JournalUnavailableException("another instance of the application has changed it", null);
+        if (persistence.recovery().isInDoubt()) {
+            persistence.awaitWrites();
+            if (!persistence.recovery().isAsStored()) {
+                throw new JournalUnavailableException("another instance of the application has changed it", null);
+            }
         }
         long generation = persistence.ownership().generation();
         var lost = persistence.ownership().lost();
         if (lost != null) {
             throw lost;
         }
-        return new Confirmed(generation, asks.handlersRun() > 0, earlier, List.of());
+        return new Confirmed(generation, asks.handlersRun() > 0, earlier, List.of(), List.of());
     }
 
     private Confirmed prepare(Runnable stage) {
@@ -151,11 +188,15 @@ final class HeldState {
             }
         }
         phase = Phase.PREPARED;
+        // A participant without entries may guard a query, and nothing would make the next transaction wait for this
+        // one.
+        endsWhenQueued = hasOneQueue && hasEntries() && watched == null && turn.canAbortLater();
         return new Confirmed(
                 confirmed.generation(),
                 confirmed.hasRun(),
                 confirmed.earlier(),
-                staged.stream().flatMap(each -> each.entries().stream()).toList());
+                staged.stream().flatMap(each -> each.entries().stream()).toList(),
+                endsWhenQueued ? staged.stream().map(Commit::receipt).toList() : List.of());
     }
 
     private void stageAnswers() {
@@ -184,6 +225,9 @@ final class HeldState {
     private void end(Step.Outcome outcome) {
         if (phase == Phase.PREPARED && outcome == Step.Outcome.COMMITTED) {
             commit();
+        } else if (endsWhenQueued && outcome == Step.Outcome.QUEUED) {
+            phase = Phase.ENDED;
+            turn.endQueued();
         } else if (phase == Phase.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
             recover();
         } else {
@@ -205,7 +249,7 @@ final class HeldState {
 
     /** Treats the entries like any write without a response: the journal settles their outcome before the state is read again. */
     private void recover() {
-        var cause = new JournalUnavailableException("the outcome of a transaction is unknown", null);
+        var cause = failureOf(Step.Outcome.UNKNOWN);
         dropEntries(cause);
         turn.fail(cause);
         turn.actor().failed(new ActorFailure(Objects.requireNonNullElse(persistence.settle(), cause), null), false);
@@ -217,7 +261,7 @@ final class HeldState {
         }
         phase = Phase.ENDED;
         if (hasEntries()) {
-            dropEntries(new JournalException("its transaction was aborted"));
+            dropEntries(failureOf(Step.Outcome.ABORTED));
             turn.abortPrepared(aborted());
         } else {
             rollBack();
@@ -242,11 +286,12 @@ final class HeldState {
     private void dropEntries(JournalException cause) {
         beforeUndoingChanges();
         phase = Phase.ENDED;
+        persistence.awaitReceipts(staged.size()); // or earlier transactions would lose their effects
         staged.forEach(each -> each.receipt().failed(cause));
     }
 
     private void fail(Throwable cause) {
-        dropEntries(new JournalException("its transaction was aborted"));
+        dropEntries(failureOf(Step.Outcome.ABORTED));
         turn.fail(cause);
         if (hasEntries()) {
             persistence.settle();
@@ -256,6 +301,13 @@ final class HeldState {
 
     private Failed unavailable(Throwable cause) {
         return new Failed(Kind.TEMPORARY, path() + " is unavailable: " + cause.getMessage(), cause);
+    }
+
+    /** Returns the failure for the receipts of entries that are not known to be committed. */
+    static JournalException failureOf(Step.Outcome outcome) {
+        return outcome == Step.Outcome.ABORTED
+                ? new JournalException("its transaction was aborted", aborted())
+                : new JournalUnavailableException("the outcome of a transaction is unknown", null);
     }
 
     private static TransactionAbortedException aborted() {

@@ -23,11 +23,9 @@ import org.jspecify.annotations.Nullable;
  * meantime, whether it is a message, a snapshot, bookkeeping, a repair or a stop. This class waits for the steps, and decides
  * when to give up on the coordinator. {@link HeldState} performs them.
  *
- * <p>Confined to the actor's thread, except for {@link #submit}.
+ * <p>Confined to the actor's thread, except for {@link #submit} and {@link #check}.
  */
 final class Hold {
-    /** How soon a waiting participant notices that it has lost its state, or that the coordinator's node is dead. */
-    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** A prepared participant waits this much longer, because giving up restarts the other actors of its shard too. */
     private static final long COMMIT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -38,6 +36,7 @@ final class Hold {
     final String coordinator;
     private final long deadlineNanos;
     private final Thread thread = Thread.currentThread();
+    private volatile boolean isCheckDue;
 
     // Guarded by this object's lock.
     private final Queue<Request> requests = new ArrayDeque<>(2);
@@ -64,6 +63,12 @@ final class Hold {
         }
         holds.system.dispatcher().unpark(thread);
         return request.result();
+    }
+
+    /** Makes the participant check whether it has to give up. Thread-safe. */
+    void check() {
+        isCheckDue = true;
+        holds.system.dispatcher().unpark(thread);
     }
 
     void run(Ask ask, Portable<Step> first, boolean hasRoom) {
@@ -134,19 +139,18 @@ final class Hold {
 
     /** Returns null if the participant has to give up. */
     private @Nullable Request take() {
-        long checkAt = holds.waits.nanoTime() + CHECK_NANOS;
         for (var request = poll(); ; request = poll()) {
             if (request != null) {
                 return request;
             }
             boolean isInterrupted = Thread.interrupted();
-            if (isInterrupted || holds.waits.nanoTime() - checkAt >= 0) {
+            if (isInterrupted || isCheckDue) {
+                isCheckDue = false;
                 if (mustGiveUp(isInterrupted)) {
                     return null;
                 }
-                checkAt = holds.waits.nanoTime() + CHECK_NANOS;
             }
-            holds.system.dispatcher().park(CHECK_NANOS);
+            holds.system.dispatcher().park(Long.MAX_VALUE);
         }
     }
 
@@ -156,7 +160,7 @@ final class Hold {
 
     /** A coordinator in this process reports the outcome in any case, and a single process has no token to fence it off with. */
     private boolean mustGiveUp(boolean isInterrupted) {
-        if (turn.persistence().ownership().lost() != null) {
+        if (!state.endsWhenQueued() && turn.persistence().ownership().lost() != null) {
             return true;
         } else if (state.hasEntries() && isLocal()) {
             return false;

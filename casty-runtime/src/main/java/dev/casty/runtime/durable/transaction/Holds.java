@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +32,9 @@ public final class Holds {
     /** A held actor can't be evicted, and its commit needs room for copies of its changes. */
     static final long MAX_HELD_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
+    /** How soon a waiting participant notices its timeout, that it has lost its state, or that the coordinator's node is dead. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     final String node;
     final SenderSystem system;
     final Waits waits;
@@ -38,6 +43,7 @@ public final class Holds {
     private final Function<String, Surroundings> surroundings;
     private final Map<Key, Hold> holds = new ConcurrentHashMap<>();
     private final AtomicLong heldBytes = new AtomicLong();
+    private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /** An actor can have two holds for a moment, if one belongs to a cell that has lost its state. */
     record Key(long attempt, String path) {}
@@ -63,11 +69,28 @@ public final class Holds {
         long others = heldBytes.getAndAdd(bytes);
         holds.put(key, hold);
         try {
+            scheduleCheck();
             hold.run(ask, request.step, others == 0 || others + bytes <= MAX_HELD_BYTES);
         } finally {
             holds.remove(key, hold);
             heldBytes.addAndGet(-bytes);
         }
+    }
+
+    /** One timer serves all holds, because a timed park costs more than a step. */
+    private void scheduleCheck() {
+        if (!isCheckScheduled.get() && !holds.isEmpty() && isCheckScheduled.compareAndSet(false, true)) {
+            system.scheduler().schedule(CHECK_NANOS, () -> {
+                isCheckScheduled.set(false);
+                holds.values().forEach(Hold::check);
+                scheduleCheck();
+            });
+        }
+    }
+
+    /** Whether all entries of all actors pass through one ordered queue. In a cluster, each node has its own. */
+    boolean haveOneQueue() {
+        return host == null;
     }
 
     /** Returns the node of the transaction that holds each actor, by the actor's path. */

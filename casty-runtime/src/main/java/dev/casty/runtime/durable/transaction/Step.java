@@ -24,6 +24,8 @@ sealed interface Step {
     enum Outcome {
         COMMITTED,
         ABORTED,
-        UNKNOWN
+        UNKNOWN,
+        /** Only in a single process: the coordinator will complete the receipts that the participant has handed over. */
+        QUEUED
     }
 }

@@ -11,6 +11,7 @@ import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -127,7 +128,8 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                         in.unpackLong(),
                         in.unpackBoolean(),
                         readConstant(in, StepResult.EarlierRun.values()),
-                        new EntryFormat(type).read(in));
+                        new EntryFormat(type).read(in),
+                        List.of());
             case FAILED ->
                 new StepResult.Failed(
                         readConstant(in, StepResult.Kind.values()),

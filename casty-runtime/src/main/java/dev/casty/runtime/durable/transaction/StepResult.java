@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.transaction;
 
+import dev.casty.journal.Receipt;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,10 @@ sealed interface StepResult {
      * @param hasRun whether a handler has run, as opposed to a stored reply being repeated
      * @param earlier what was stored under the transaction's id before this attempt
      * @param entries the entries to commit, which are empty unless the participant is prepared and has changed
+     * @param receipts the receipts of the entries if the hold may end when the commit is queued, and otherwise empty
      */
-    record Confirmed(long generation, boolean hasRun, EarlierRun earlier, List<CommitEntry> entries)
+    record Confirmed(
+            long generation, boolean hasRun, EarlierRun earlier, List<CommitEntry> entries, List<Receipt> receipts)
             implements StepResult {}
 
     /** The transaction must abort. Only after a refusal does the hold continue. */

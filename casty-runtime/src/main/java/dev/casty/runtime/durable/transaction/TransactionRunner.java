@@ -146,7 +146,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             var backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
             while (true) {
                 // A transaction with an id holds all of its participants in any case.
-                var entrance = new Entrance(transactions, paths, mayReject || !id.isEmpty(), deadlineNanos);
+                var entrance = new Entrance(transactions, participants, id, mayReject || !id.isEmpty(), deadlineNanos);
                 var coordinator =
                         new Coordinator(transactions, entrance, participants, newAttempt(), deadlineNanos, observer);
                 try {

@@ -2,12 +2,7 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.ActorRef;
 import dev.casty.codec.Surroundings;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.JournalFullException;
-import dev.casty.journal.JournalUnavailableException;
-import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.SupersededException;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemHost;
@@ -16,7 +11,6 @@ import dev.casty.runtime.durable.transaction.Coordinator.Ending;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.readmodel.ReadModels;
-import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.ActorInfo;
@@ -143,25 +137,15 @@ public final class Transactions {
         return Objects.requireNonNull(journalIfAny(), "journal");
     }
 
+    boolean hasRequestTable() {
+        var requests = ReadModels.requestsOf(journal());
+        return requests != null && requests.isEnabled();
+    }
+
     /** A simulation repeats its random numbers after a restart, so the time is mixed in. */
     Attempt newAttempt(String requestId, long retryMillis) {
         return new Attempt(
                 platform.random().nextLong() + platform.clock().nanoTime(), holds.node, requestId, retryMillis);
-    }
-
-    /** Casty's journals know that nothing was written, unless they got no response, have failed for good, or have met a bug. */
-    boolean mayHaveCommitted(JournalException failure) {
-        return failure instanceof JournalUnavailableException
-                || failure.getCause() instanceof RuntimeException
-                || failure.getCause() instanceof Error
-                || journal().obstacle().filter(Obstacle::lasting).isPresent();
-    }
-
-    /** Whether a commit that was refused may succeed in another attempt. */
-    static boolean isTemporary(Throwable refusal) {
-        return refusal instanceof SupersededException
-                || refusal instanceof SequenceConflictException
-                || refusal instanceof JournalFullException;
     }
 
     // ---- telemetry

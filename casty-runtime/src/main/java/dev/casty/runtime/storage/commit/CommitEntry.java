@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param claim the fencing token of the key's range, or null if the key belongs to none
  * @param sequence the number of the key's last entry plus one
- * @param isOutdated whether the entry must be refused even if its number fits, which a journal asks just before it writes
- *     if processes take turns at it. Another process may have filled the gap that a refused entry has left, or may be about
+ * @param isOutdated whether the entry must be refused even if its number fits, which a journal asks just before it writes.
+ *     An entry of unknown outcome or another process may have filled the gap that a failed entry has left, or another process may be about
  *     to write the same number
  */
 public record CommitEntry(
