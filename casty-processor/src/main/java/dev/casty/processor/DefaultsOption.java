@@ -3,7 +3,7 @@ package dev.casty.processor;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.Diagnostic.Kind;
 
-/** Reads the version of the defaults with which a module's actors run. See {@code docs/reference/defaults.md}. */
+/** Reads the version of the defaults with which a module's actors run. See {@code docs/reference/upgrading.md}. */
 final class DefaultsOption {
     static final String NAME = "casty.defaults";
 

@@ -2,7 +2,7 @@ package dev.casty.runtime.actor.turn;
 
 import dev.casty.spi.ActorType;
 
-/** The rules that depend on the version of the defaults with which a class was compiled; see {@code docs/reference/defaults.md}. */
+/** The rules that depend on the version of the defaults with which a class was compiled; see {@code docs/reference/upgrading.md}. */
 public enum Policy {
     V1,
     V2,
