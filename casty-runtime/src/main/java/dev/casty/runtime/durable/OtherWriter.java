@@ -32,7 +32,7 @@ final class OtherWriter {
         return haveSameShape(own, other)
                 && own.fields().stream()
                         .allMatch(name -> Arrays.equals(own.value(name), other.value(name))
-                                || state.isUnordered(instance, name)
+                                || state.isUnordered(name)
                                         && elementsOf(own.value(name)).equals(elementsOf(other.value(name))));
     }
 

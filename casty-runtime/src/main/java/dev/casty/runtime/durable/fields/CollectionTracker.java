@@ -14,6 +14,8 @@ import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,6 +126,14 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         isOrderedByRecovery =
                 isSortedByRecovery || initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED;
         collection = null;
+    }
+
+    /** Whether this is a hash table that is written whole, or with edits that name their keys. */
+    boolean isUnordered() {
+        var table = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
+        return table != null
+                && (table.getClass() == HashMap.class || table.getClass() == HashSet.class)
+                && (hasValueElements() || encoding != null);
     }
 
     /** Whether recovery gives the field a sort order or an eviction rule. */

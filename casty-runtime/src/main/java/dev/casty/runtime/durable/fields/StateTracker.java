@@ -10,17 +10,13 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.runtime.durable.tracked.TrackedCollection;
 import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.request.RequestRow;
-import dev.casty.spi.Detection;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -175,14 +171,10 @@ public final class StateTracker<A> {
                 || state.encodeIfChanged(stack) != null;
     }
 
-    /** Whether a field is a hash table of values, whose order in the journal matters neither to the instance nor to its edits. */
-    public boolean isUnordered(A actor, String name) {
+    /** Whether the order of a field's elements in the journal is irrelevant. */
+    public boolean isUnordered(String name) {
         int field = state.type.numberOf(name);
-        return field >= 0
-                && state.type.detection(field) == Detection.EDITS
-                && FieldContents.of(state.type, actor, field).collection() instanceof TrackedCollection tracked
-                && (tracked.delegate().getClass() == HashMap.class
-                        || tracked.delegate().getClass() == HashSet.class);
+        return field >= 0 && state.fields.get(field) instanceof CollectionTracker<A> tracker && tracker.isUnordered();
     }
 
     public boolean hasChangedParts() {
