@@ -13,6 +13,7 @@ import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
+import dev.casty.postgres.journal.batch.CommitBatch;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.NullStateLog;
 import dev.casty.postgres.journal.lease.EntryCounts;
@@ -176,26 +177,27 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    /** Writes the runs that can be written, and marks the others as refused. */
-    void write(List<EntryRun> runs, LoadBatch loads) {
-        runs.forEach(nullStates::check);
-        commit(runs, loads);
+    /** Writes the commits that can be written, and marks the others as refused. */
+    void write(CommitBatch batch, LoadBatch loads) {
+        batch.runs().forEach(nullStates::check);
+        commit(batch, loads);
     }
 
-    private void commit(List<EntryRun> runs, LoadBatch loads) {
+    private void commit(CommitBatch batch, LoadBatch loads) {
         long startNanos = System.nanoTime();
-        var remaining = runs;
-        while (terminalFailure == null && !remaining.isEmpty()) {
+        boolean isDone = false;
+        while (!isDone && !batch.runs().isEmpty()) {
+            if (terminalFailure != null) {
+                batch.refuse(terminalFailure);
+                return;
+            }
             try {
-                remaining = attempt(remaining, loads, deadline(startNanos));
+                isDone = attempt(batch, loads, deadline(startNanos));
                 endOutage();
                 wasFull = false;
                 health.recovered();
             } catch (SQLException e) {
-                remaining = remaining.stream().filter(EntryRun::isAccepted).toList();
-                if (!shouldRetry(e, remaining, startNanos)) {
-                    return;
-                }
+                isDone = !shouldRetry(e, batch, startNanos);
             } catch (LeaseLostException e) {
                 failPermanently(e);
             } catch (RuntimeException | Error e) {
@@ -204,45 +206,42 @@ final class Committer implements AutoCloseable {
                 throw e;
             }
         }
-        refuse(remaining, terminalFailure);
     }
 
-    private void write(List<EntryRun> runs) {
-        commit(runs, new LoadBatch(List.of()));
+    private void write(CommitBatch batch) {
+        commit(batch, new LoadBatch(List.of()));
     }
 
     private long deadline(long startNanos) {
         return (outageSince == 0 ? startNanos : outageSince) + timeoutNanos;
     }
 
-    /** Returns the runs that have yet to be written. */
-    private List<EntryRun> attempt(List<EntryRun> all, LoadBatch loads, long deadline) throws SQLException {
+    /** Returns true if the batch has been written, and false if some of its commits have been refused instead. */
+    private boolean attempt(CommitBatch batch, LoadBatch loads, long deadline) throws SQLException {
         var session = sessions.get(deadline);
         if (resolve(session)) {
-            return List.of();
+            return true;
         }
         requireLease(session.connection(), deadline);
-        for (var each : all) {
-            if (each.isAccepted() && each.isOutdated()) {
-                each.refuseAsOutdated();
-            }
+        for (var each : batch.runs()) {
+            each.refuseIfOutdated();
             each.requireGeneration(session.generation());
         }
-        var runs = all.stream().filter(EntryRun::isAccepted).toList();
+        var runs = batch.runs();
         if (runs.isEmpty()) {
-            return runs;
+            return false;
         }
         var outcome = send(session, runs, loads);
         if (outcome.written()) {
             lease.confirm(lease.confirmedBatches() + 1);
-            return List.of();
+            return true;
         } else if (outcome.outOfSequence().isEmpty() && outcome.superseded().isEmpty() || !session.heartbeat()) {
             // Lost commits also make entries look misplaced, so the counter is checked before any is refused.
             throw leaseChanged();
         }
         outcome.outOfSequence().forEach(each -> each.refuseAsOutOfSequence(handover != null));
         outcome.superseded().forEach(EntryRun::refuseAsSuperseded);
-        return runs.stream().filter(EntryRun::isAccepted).toList();
+        return false;
     }
 
     private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs, LoadBatch loads) throws SQLException {
@@ -279,8 +278,8 @@ final class Committer implements AutoCloseable {
         return batch != null && !batch.hasFailed();
     }
 
-    /** If this returns false, each run has been written or refused. */
-    private boolean shouldRetry(SQLException error, List<EntryRun> runs, long startNanos) {
+    /** If this returns false, each commit has been written or refused. */
+    private boolean shouldRetry(SQLException error, CommitBatch batch, long startNanos) {
         var kind = SqlErrorKind.of(error);
         // Without a usable session, an error says nothing about these runs.
         if (kind == SqlErrorKind.UNAVAILABLE || inDoubt != null || !sessions.isConnected()) {
@@ -289,28 +288,29 @@ final class Committer implements AutoCloseable {
                 return true;
             }
             markFailed();
-            refuse(runs, new JournalUnavailableException(describeOutage(error), error));
+            batch.refuse(new JournalUnavailableException(describeOutage(error), error));
         } else if (kind == SqlErrorKind.FULL) {
             wasFull = true;
             health.reportProblem(describeFullDisk(error));
-            refuse(runs, new JournalFullException(describeFullDisk(error), error));
+            batch.refuse(new JournalFullException(describeFullDisk(error), error));
         } else {
-            isolate(runs, error);
+            isolate(batch, error);
         }
         return false;
     }
 
-    /** Bisects a refused batch, so that only the unit of runs that causes the error fails. */
-    private void isolate(List<EntryRun> runs, SQLException error) {
-        var halves = EntryRun.bisect(runs);
-        if (halves.size() != 1) {
+    /** Bisects a refused batch, so that only the commit that causes the error fails, with those that depend on it. */
+    private void isolate(CommitBatch batch, SQLException error) {
+        var runs = batch.runs();
+        var halves = batch.halves();
+        if (!halves.isEmpty()) {
             halves.forEach(this::write);
         } else if (!RequestColumns.isDuplicate(error, tables) && reduceQueryableState(runs, error)) {
-            write(runs);
+            write(batch);
         } else {
             var text = "the database refused an entry of "
                     + runs.stream().map(EntryRun::key).collect(Collectors.joining(" or ")) + ": ";
-            refuse(runs, new JournalException(text + SqlErrorKind.describe(error), error));
+            batch.refuse(new JournalException(text + SqlErrorKind.describe(error), error));
         }
     }
 
@@ -375,12 +375,6 @@ final class Committer implements AutoCloseable {
     private void markFailed() {
         if (inDoubt != null) {
             inDoubt = new InDoubt(inDoubt.runs(), true);
-        }
-    }
-
-    private static void refuse(List<EntryRun> runs, @Nullable JournalException cause) {
-        if (cause != null) {
-            runs.forEach(each -> each.refuse(cause));
         }
     }
 

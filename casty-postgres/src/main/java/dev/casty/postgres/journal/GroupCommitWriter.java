@@ -2,9 +2,9 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.CommitBatch;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.JointCommit;
-import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.batch.PendingCommit;
 import dev.casty.postgres.journal.query.ActorQuery;
 import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.HeldWakeTimes;
@@ -98,28 +98,17 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     void commit(Commit commit) {
-        if (commit.entries().size() == 1) {
-            var entry = new PendingEntry(commit.entries().getFirst(), commit.receipt());
-            submit(entry, List.of(entry));
-        } else {
-            var joint = new JointCommit(commit);
-            submit(joint, joint.entries());
-        }
-    }
-
-    private void submit(QueuedTask task, List<PendingEntry> entries) {
-        for (var each : entries) {
-            pending.add(each.key());
-        }
+        var task = new PendingCommit(commit);
+        commit.entries().forEach(each -> pending.add(each.key()));
         if (!queue.submit(task)) {
-            entries.forEach(each -> each.refuse(TaskQueue.closed()));
-            entries.forEach(this::complete);
+            task.refuse(TaskQueue.closed());
+            complete(task);
         }
     }
 
-    private void complete(PendingEntry entry) {
-        pending.remove(entry.key());
-        entry.complete();
+    private void complete(PendingCommit commit) {
+        commit.entries().forEach(each -> pending.remove(each.key()));
+        commit.complete();
     }
 
     /**
@@ -178,14 +167,13 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     private void process(List<QueuedTask> tasks) {
-        var entries = new ArrayList<PendingEntry>(tasks.size());
+        var commits = new ArrayList<PendingCommit>(tasks.size());
         var queries = new ArrayList<>(heldBack);
         var loads = new ArrayList<Load>();
         heldBack.clear();
         for (var task : tasks) {
             switch (task) {
-                case PendingEntry entry -> entries.add(entry);
-                case JointCommit joint -> entries.addAll(joint.entries());
+                case PendingCommit commit -> commits.add(commit);
                 case Load load -> loads.add(load);
                 case Query<?> query -> queries.add(query);
                 default -> throw new AssertionError(task);
@@ -193,7 +181,7 @@ final class GroupCommitWriter implements AutoCloseable {
         }
         queuedLoads.addAndGet(-loads.size());
         var batch = new LoadBatch(loads);
-        int inFlight = (entries.isEmpty() ? 0 : write(entries, batch)) + batch.actors();
+        int inFlight = (commits.isEmpty() ? 0 : write(commits, batch)) + batch.actors();
         batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
@@ -217,25 +205,26 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     /** Returns the number of keys that had an entry in flight or a load queued when the batch ended. */
-    private int write(List<PendingEntry> entries, LoadBatch loads) {
+    private int write(List<PendingCommit> commits, LoadBatch loads) {
         long startNanos = System.nanoTime();
         commitStart = startNanos;
         isCommitting = true;
         try {
-            var runs = EntryRun.of(entries);
+            var batch = new CommitBatch(commits);
+            var runs = batch.runs();
             heldWakeTimes.beforeWrite(runs);
-            committer.write(runs, loads);
+            committer.write(batch, loads);
             heldWakeTimes.afterWrite(runs);
-            metrics.written(runs, System.nanoTime() - startNanos);
+            metrics.written(batch.runs(), System.nanoTime() - startNanos);
             onWritten.accept(runs);
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
             var cause = new JournalException("the journal could not write: " + e, e);
-            entries.forEach(each -> each.refuse(cause));
+            commits.forEach(each -> each.refuse(cause));
         }
         lastCommitNanos = System.nanoTime() - startNanos;
         int inFlight = pending.size() + queuedLoads.get();
-        entries.forEach(this::complete);
+        commits.forEach(this::complete);
         return inFlight;
     }
 

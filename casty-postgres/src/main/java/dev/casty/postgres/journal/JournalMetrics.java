@@ -28,10 +28,7 @@ final class JournalMetrics {
 
     /** Counts the runs that were committed. */
     void written(List<EntryRun> runs, long nanos) {
-        long bytes = runs.stream()
-                .filter(EntryRun::isAccepted)
-                .mapToLong(EntryRun::bytes)
-                .sum();
+        long bytes = runs.stream().mapToLong(EntryRun::bytes).sum();
         if (bytes > 0) {
             long sum = written + bytes;
             written = sum;

@@ -3,11 +3,12 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.Receipt;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.batch.CommitBatch;
+import dev.casty.postgres.journal.batch.PendingCommit;
 import dev.casty.postgres.journal.batch.RegisterWrite;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.QueryBatcher;
@@ -15,6 +16,8 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
 import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,10 +49,10 @@ final class RegisterWriter implements AutoCloseable {
             Thread.ofPlatform().name("casty-postgres-registers").daemon().unstarted(this::run);
 
     /** A write, and the generation in which it was requested. */
-    private record Write(PendingEntry entry, long generation) implements QueuedTask {
+    private record Write(String key, PendingCommit commit, long generation) implements QueuedTask {
         @Override
         public long bytes() {
-            return entry.bytes();
+            return commit.bytes();
         }
     }
 
@@ -60,11 +63,12 @@ final class RegisterWriter implements AutoCloseable {
         thread.start();
     }
 
-    void append(PendingEntry entry) {
+    void append(CommitEntry entry, Receipt receipt) {
         keys.add(entry.key());
-        if (!queue.submit(new Write(entry, context.generations().current()))) {
-            entry.refuse(TaskQueue.closed());
-            entry.complete();
+        var commit = new PendingCommit(Commit.of(entry, receipt).sealed());
+        if (!queue.submit(new Write(entry.key(), commit, context.generations().current()))) {
+            commit.refuse(TaskQueue.closed());
+            commit.complete();
         }
     }
 
@@ -110,7 +114,7 @@ final class RegisterWriter implements AutoCloseable {
 
     private static List<Write> removeFirstOfEachKey(List<Write> writes) {
         Map<String, Write> first = new LinkedHashMap<>();
-        writes.removeIf(each -> first.putIfAbsent(each.entry().key(), each) == null);
+        writes.removeIf(each -> first.putIfAbsent(each.key(), each) == null);
         return List.copyOf(first.values());
     }
 
@@ -119,7 +123,7 @@ final class RegisterWriter implements AutoCloseable {
             var connection =
                     connections.get(System.nanoTime() + context.timeout().toNanos());
             // Checked after connecting, which may start a generation. The connection refuses any later one.
-            var runs = EntryRun.of(ofCurrentGeneration(writes));
+            var runs = new CommitBatch(ofCurrentGeneration(writes)).runs();
             var written = RegisterWrite.execute(connection, runs);
             connections.succeeded();
             runs.stream()
@@ -127,25 +131,25 @@ final class RegisterWriter implements AutoCloseable {
                     .forEach(each -> each.refuseAsOutOfSequence(false));
         } catch (SQLException e) {
             var cause = failure(e);
-            writes.forEach(each -> each.entry().refuse(cause));
+            writes.forEach(each -> each.commit().refuse(cause));
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
             var cause = failure(SqlErrorKind.unexpected(e));
-            writes.forEach(each -> each.entry().refuse(cause));
+            writes.forEach(each -> each.commit().refuse(cause));
         }
-        writes.forEach(each -> each.entry().complete());
+        writes.forEach(each -> each.commit().complete());
     }
 
-    private List<PendingEntry> ofCurrentGeneration(List<Write> writes) {
+    private List<PendingCommit> ofCurrentGeneration(List<Write> writes) {
         long generation = context.generations().current();
-        var current = new ArrayList<PendingEntry>();
+        var current = new ArrayList<PendingCommit>();
         for (var each : writes) {
             if (each.generation() == generation) {
-                current.add(each.entry());
+                current.add(each.commit());
             } else {
-                each.entry()
+                each.commit()
                         .refuse(new JournalUnavailableException(
-                                each.entry().key() + " was not written, because the database was restarted, replaced"
+                                each.key() + " was not written, because the database was restarted, replaced"
                                         + " or restored",
                                 null));
             }

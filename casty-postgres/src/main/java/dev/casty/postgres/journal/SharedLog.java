@@ -9,7 +9,6 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Reconnecting;
-import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.StateQuery;
@@ -86,7 +85,7 @@ public final class SharedLog extends ForwardingJournal implements SharedCommitJo
     private void writeRegister(CommitEntry entry, Receipt receipt) {
         var lost = log.lost(entry.key());
         if (lost == null) {
-            registers.append(new PendingEntry(entry.withContent(entry.content().sealed()), receipt));
+            registers.append(entry, receipt);
         } else {
             receipt.failed(lost); // so a node that can't write loses its shards
         }

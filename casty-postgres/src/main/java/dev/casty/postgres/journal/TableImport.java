@@ -9,13 +9,15 @@ import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.BatchStatement;
+import dev.casty.postgres.journal.batch.CommitBatch;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.batch.PendingCommit;
 import dev.casty.postgres.journal.batch.RunColumns;
 import dev.casty.postgres.journal.batch.RunSql;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.request.RequestColumns;
+import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.journal.CallbackReceipt;
@@ -114,16 +116,16 @@ public final class TableImport implements AutoCloseable {
     private static EntryRun run(String key, int range, List<Entry> entries) {
         var refusal = new AtomicReference<JournalException>();
         // The entry is durable only when the transaction commits.
-        var receipt = CallbackReceipt.ifFailed(refusal::set);
+        var receipt = CallbackReceipt.ifFailed(cause -> refusal.compareAndSet(null, cause));
         var claim = range < 0 ? null : new Claim(range, 0);
-        var appended = new ArrayList<PendingEntry>();
+        var appended = new ArrayList<PendingCommit>();
         for (var each : entries) {
             var content = new EntryContent.Sealed(each.payload(), null, Attachments.NONE);
-            appended.add(
-                    new PendingEntry(new CommitEntry(claim, key, appended.size() + 1, each.kind(), content), receipt));
+            appended.add(new PendingCommit(
+                    Commit.of(new CommitEntry(claim, key, appended.size() + 1, each.kind(), content), receipt)));
         }
-        var runs = EntryRun.of(appended);
-        appended.forEach(PendingEntry::complete);
+        var runs = new CommitBatch(appended).runs();
+        appended.forEach(PendingCommit::complete);
         var cause = refusal.get();
         if (cause != null) {
             throw cause;

@@ -7,20 +7,17 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.request.RequestRow;
 import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Consecutive journal entries of one key, which are written atomically. The runs that a {@link JointCommit} spans form
- * a unit, which is written or refused as a whole.
- */
+/** The consecutive entries of one key in a {@link CommitBatch}, which are written together. */
 public final class EntryRun {
     private static final int MAX_KEY_BYTES = 2_000;
     /** The end of the year 9999. A later wake time counts as never. */
@@ -29,7 +26,8 @@ public final class EntryRun {
     private final String key;
     private final @Nullable Claim claim;
     private final long expected;
-    private final PendingEntry first;
+    private final BooleanSupplier isOutdated;
+    private final List<PendingCommit> commits = new ArrayList<>(1);
     private long sequence;
     private boolean clears;
     private boolean snapshot;
@@ -39,79 +37,18 @@ public final class EntryRun {
     private @Nullable QueryableState queryableState;
     private boolean changesQueryableState;
     private Attachments attachments = Attachments.NONE;
-    private @Nullable JournalException refusal;
-    /** All runs of this run's unit, or null if there are no others. */
-    private @Nullable List<EntryRun> unit;
+    private long lastHoldMillis;
 
-    private EntryRun(PendingEntry first) {
+    EntryRun(CommitEntry first) {
         key = first.key();
         claim = first.claim();
         expected = first.sequence() - 1;
         sequence = expected;
-        this.first = first;
-    }
-
-    /** Groups entries into runs. Each entry either joins a run or is refused. */
-    public static List<EntryRun> of(List<PendingEntry> entries) {
-        var runs = new LinkedHashMap<String, EntryRun>();
-        for (var entry : entries) {
-            var problem = problem(entry);
-            if (problem != null) {
-                entry.refuse(new JournalException(problem));
-                continue;
-            }
-            var run = runs.get(entry.key());
-            if (run == null || run.isOlderThan(entry)) {
-                run = new EntryRun(entry);
-                runs.put(entry.key(), run);
-            }
-            if (run.isNext(entry)) {
-                run.add(entry);
-            } else {
-                entry.refuse(outOfSequence(entry.sequence(), entry.key(), run.sequence));
-            }
-        }
-        for (var entry : entries) {
-            var joint = entry.joint();
-            if (joint != null && joint.entries().getFirst() == entry) {
-                unite(joint.entries());
-            }
-        }
-        return List.copyOf(runs.values());
-    }
-
-    /** Joins the units of the entries' runs, and refuses the result if any of the entries has been refused. */
-    private static void unite(List<PendingEntry> entries) {
-        var united = entries.stream()
-                .map(PendingEntry::run)
-                .filter(Objects::nonNull)
-                .flatMap(each -> each.unit().stream())
-                .distinct()
-                .toList();
-        united.forEach(each -> each.unit = united);
-        entries.stream()
-                .map(PendingEntry::refusal)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .ifPresent(cause -> united.forEach(each -> each.refuse(cause)));
-    }
-
-    private List<EntryRun> unit() {
-        return unit == null ? List.of(this) : unit;
-    }
-
-    /** Splits accepted runs into two batches without splitting a unit. Returns only one if they are a single unit. */
-    public static List<List<EntryRun>> bisect(List<EntryRun> runs) {
-        var units = runs.stream().map(EntryRun::unit).distinct().toList();
-        int middle = units.size() / 2;
-        return Stream.of(units.subList(0, middle), units.subList(middle, units.size()))
-                .filter(half -> !half.isEmpty())
-                .map(half -> half.stream().flatMap(List::stream).toList())
-                .toList();
+        isOutdated = first.isOutdated();
     }
 
     /** Refuses this run if the entry has another claim, because the range then has a new token. */
-    private boolean isOlderThan(PendingEntry entry) {
+    boolean refuseIfSupersededBy(CommitEntry entry) {
         if (Objects.equals(claim, entry.claim())) {
             return false;
         }
@@ -120,11 +57,15 @@ public final class EntryRun {
         return true;
     }
 
-    private static @Nullable String problem(PendingEntry entry) {
-        return entry.sequence() < 1
-                ? "entry " + entry.sequence() + " of " + entry.key()
-                        + " is invalid: sequence numbers must be at least 1"
-                : keyProblem(entry.key());
+    /** Returns why the entry can't be the next one of this run, or null if it can. */
+    private @Nullable String problem(CommitEntry entry) {
+        if (entry.sequence() < 1) {
+            return "entry " + entry.sequence() + " of " + key + " is invalid: sequence numbers must be at least 1";
+        } else if (entry.sequence() == sequence + 1 || entry.sequence() == 1 && isDeleted()) {
+            return keyProblem(key);
+        }
+        return "entry " + entry.sequence() + " of " + key + " does not follow the last one, " + sequence
+                + ": an earlier entry was refused, or another process writes this key";
     }
 
     /** Returns why PostgreSQL can't store this key, or null if it can. */
@@ -140,18 +81,19 @@ public final class EntryRun {
                         + ". Give the actor or its ancestors shorter names";
     }
 
-    private static JournalException outOfSequence(long sequence, String key, long last) {
-        return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, " + last
-                + ": an earlier entry was refused, or another process writes this key");
+    /** Appends a sealed entry, or refuses its commit. */
+    void add(CommitEntry entry, PendingCommit commit) {
+        commits.add(commit);
+        var problem = problem(entry);
+        if (problem == null) {
+            append(entry);
+        } else {
+            commit.refuse(new JournalException(problem));
+        }
     }
 
-    private boolean isNext(PendingEntry entry) {
-        return entry.sequence() == sequence + 1 || entry.sequence() == 1 && isDeleted();
-    }
-
-    private void add(PendingEntry entry) {
-        var payload = entry.finish();
-        entry.assignTo(this);
+    private void append(CommitEntry entry) {
+        var payload = entry.content().finish();
         sequence = entry.sequence();
         wakeMillis = WakeTime.of(payload);
         if (entry.kind() != Kind.CHANGE) {
@@ -164,8 +106,9 @@ public final class EntryRun {
             payloads.add(payload);
             payloadBytes += payload.length;
         }
-        attachments = attachments.then(entry.attachments());
-        var state = entry.queryableState();
+        attachments = attachments.then(entry.content().attachments());
+        lastHoldMillis = wakeHeldUntilMillis() == 0 ? lastHoldMillis : wakeHeldUntilMillis();
+        var state = entry.content().queryableState();
         if (state != null || entry.kind() == Kind.DELETION) {
             queryableState = QueryableState.DELETED.equals(state) ? null : state;
             changesQueryableState = true;
@@ -211,11 +154,6 @@ public final class EntryRun {
     /** Returns the sequence number of the last entry of this run. */
     public long sequence() {
         return sequence;
-    }
-
-    /** See {@link dev.casty.runtime.storage.commit.CommitEntry#isOutdated}. */
-    public boolean isOutdated() {
-        return first.isOutdated();
     }
 
     /** Returns whether this run replaces all stored entries. */
@@ -293,6 +231,11 @@ public final class EntryRun {
         return attachments.wakeHeldUntilMillis();
     }
 
+    /** Returns the last nonzero {@link #wakeHeldUntilMillis} of any entry, because the later entries may be refused. */
+    public long lastHoldMillis() {
+        return lastHoldMillis;
+    }
+
     /** Returns the nearest time that the database can store. */
     public static long storable(long millis) {
         return Math.clamp(millis, 1, LATEST_MILLIS);
@@ -303,12 +246,15 @@ public final class EntryRun {
         var text = "entry " + (expected + 1) + " of " + key
                 + " does not follow the last one that the database has: an earlier entry was refused, or another"
                 + " process writes this key";
-        refuse(isExpected ? new SequenceConflictException(text) : new JournalException(text));
+        commits.getFirst().refuse(isExpected ? new SequenceConflictException(text) : new JournalException(text));
     }
 
-    public void refuseAsOutdated() {
-        refuse(new SequenceConflictException("entry " + (expected + 1) + " of " + key
-                + " was not written: an earlier entry was refused, or another instance is running this actor"));
+    /** See {@link CommitEntry#isOutdated}. */
+    public void refuseIfOutdated() {
+        if (isOutdated.getAsBoolean()) {
+            refuse(new SequenceConflictException("entry " + (expected + 1) + " of " + key
+                    + " was not written: an earlier entry was refused, or another instance is running this actor"));
+        }
     }
 
     public void refuseAsSuperseded() {
@@ -324,20 +270,21 @@ public final class EntryRun {
         }
     }
 
+    public static boolean areAccepted(List<EntryRun> runs) {
+        return runs.stream().allMatch(EntryRun::isAccepted);
+    }
+
+    /** Returns whether none of the commits with an entry in this run has been refused. */
     public boolean isAccepted() {
-        return refusal == null;
-    }
-
-    /** Refuses this run, and with it the rest of its unit. */
-    public void refuse(JournalException cause) {
-        refusal = cause;
-        for (var each : unit()) {
-            each.refusal = each.refusal == null ? cause : each.refusal;
+        for (var each : commits) {
+            if (each.refusal() != null) {
+                return false;
+            }
         }
+        return true;
     }
 
-    @Nullable
-    JournalException refusal() {
-        return refusal;
+    void refuse(JournalException cause) {
+        commits.forEach(each -> each.refuse(cause));
     }
 }

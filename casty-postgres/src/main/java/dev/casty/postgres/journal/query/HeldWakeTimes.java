@@ -58,7 +58,7 @@ public final class HeldWakeTimes {
     /** Adds the holds of runs before they are written, because a write may succeed without a response. */
     public void beforeWrite(List<EntryRun> runs) {
         for (var run : runs) {
-            long untilMillis = run.wakeHeldUntilMillis();
+            long untilMillis = run.lastHoldMillis();
             if (untilMillis != 0) {
                 holds.put(run.key(), new Hold(run.range(), untilMillis));
                 earliestMillis = Math.min(earliestMillis, untilMillis);
