@@ -245,8 +245,10 @@ final class Coordinator implements TransactionTarget {
      */
     private void confirmAbort(RuntimeException thrown) {
         if (doom != null && !isRefused) {
-            return;
-        }
+if (ending == Ending.ABORTED && transactions.holds().haveOneQueue()) {
+asked.stream().filter(Enlistment::isHeld).forEach(this::requireEarlierCommits);
+}
+return; }
         boolean isRefusal = isRefused
                 || participants.stream().anyMatch(each -> each.declares(thrown))
                 || observer != null && observer.isRefusal(thrown);
@@ -258,7 +260,14 @@ final class Coordinator implements TransactionTarget {
         ending = isRefusal ? Ending.REFUSED : Ending.ABORTED;
     }
 
-    /** The refusal is only reported once every repetition is certain to end with it. */
+    /** A failure is temporary if the block has used a reply that depends on a failed commit. */
+private void requireEarlierCommits(Enlistment participant) {
+if (participant.perform(new Step.Confirm()) instanceof Failed failed && failed.cause() instanceof JournalException) {
+throw exceptionOf(failed);
+}
+}
+
+/** The refusal is only reported once every repetition is certain to end with it. */
     private void storeRefusal() {
         try {
             commit(confirm(new Step.PrepareAnswers(), EarlierRun.REFUSED));
@@ -337,7 +346,7 @@ final class Coordinator implements TransactionTarget {
         if (entries.isEmpty()) {
             end(Step.Outcome.COMMITTED);
         } else {
-            await(new PendingCommit(transactions.journal(), participants, entries).submit());
+            await(new TransactionCommit(transactions.journal(), participants, entries).submit());
         }
     }
 

@@ -227,7 +227,8 @@ final class HeldState {
             commit();
         } else if (endsWhenQueued && outcome == Step.Outcome.QUEUED) {
             phase = Phase.ENDED;
-            turn.endQueued();
+            repeatWakeTime();
+turn.endQueued();
         } else if (phase == Phase.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
             recover();
         } else {
@@ -239,13 +240,16 @@ final class HeldState {
         phase = Phase.ENDED;
         turn.endTransaction(() -> {
             staged.forEach(each -> each.receipt().safe());
-            var parts = persistence.state().partsIfAny();
-            if (parts != null && hasEntries()) {
-                // Again, because a poll may have preceded the commit.
-                turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
-            }
-        });
-    }
+            repeatWakeTime();
+}); }
+
+/** A poll may have preceded the commit. */
+private void repeatWakeTime() {
+var parts = persistence.state().partsIfAny();
+if (parts != null && hasEntries()) {
+turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
+}
+}
 
     /** Treats the entries like any write without a response: the journal settles their outcome before the state is read again. */
     private void recover() {

@@ -178,6 +178,21 @@ class QueuedCommitsTest {
     }
 
     @Test
+void aFailedAskIsTemporaryIfAnEarlierReplyRestsOnARefusedCommit() {
+var unused = queued(1, move("", 1, 2, 50));
+var next = start("", 2, 3, tx -> {
+long balance = account(2).within(tx).ask(new Account.Credit(1));
+hasAsked.complete(true);
+return account(balance > 50 ? 4 : 3).within(tx).ask(new Account.Credit(1));
+});
+hasAsked.join();
+
+journal.refuseFirst();
+
+assertAborted(true, next);
+}
+
+@Test
     void aQuerySeesTheQueuedCommitsOfItsParticipants() {
         var unused = queued(1, move("", 1, 2, 50));
         var next = start(

@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The commit of a transaction on its way through the journal. It tells the participants the outcome, because the caller may stop waiting. */
-final class PendingCommit implements Receipt {
+final class TransactionCommit implements Receipt {
     private final OpenJournal journal;
     private final List<Enlistment> participants;
     private final List<CommitEntry> entries;
     private final CompletableFuture<StepResult> written = new CompletableFuture<>();
     private final AtomicBoolean isSettled = new AtomicBoolean();
 
-    PendingCommit(OpenJournal journal, List<Enlistment> participants, List<CommitEntry> entries) {
+    TransactionCommit(OpenJournal journal, List<Enlistment> participants, List<CommitEntry> entries) {
         this.journal = journal;
         this.participants = participants;
         this.entries = entries;
