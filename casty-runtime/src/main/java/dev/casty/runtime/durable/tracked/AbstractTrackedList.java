@@ -5,14 +5,15 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ListIterator;
+import java.util.RandomAccess;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The base of a tracked list and its sublists, which reports every edit to the root list. Reversed views need no
- * wrapper, because the JDK's default view calls these methods.
+ * wrapper, because the JDK's default view calls these methods. {@link EditRecorder} wraps only random-access lists.
  */
-abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>> implements List<E> {
+abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>> implements List<E>, RandomAccess {
     AbstractTrackedList(List<E> delegate) {
         super(delegate);
     }
@@ -79,7 +80,7 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
 
     @Override
     public List<E> subList(int fromIndex, int toIndex) {
-        return TrackedSubList.of(root(), delegate.subList(fromIndex, toIndex), offset() + fromIndex);
+        return new TrackedSubList<>(root(), delegate.subList(fromIndex, toIndex), offset() + fromIndex);
     }
 
     // ---- editing one element

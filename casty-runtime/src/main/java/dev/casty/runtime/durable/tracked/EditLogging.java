@@ -4,7 +4,6 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.tracked.edit.EditLog;
 import dev.casty.runtime.durable.tracked.edit.EditReader;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The implementation that all tracked collections share, based on an edit log and a delegate.
@@ -16,13 +15,11 @@ interface EditLogging<D, C> extends TrackedCollection {
     @Override
     D delegate();
 
-    /** Returns the recorder that wrapped the collection for an actor, or null if no actor owns it. */
-    @Nullable
-    EditRecorder owner();
-
-    C codec();
-
     EditLog<C> edits();
+
+    default C codec() {
+        return edits().codec();
+    }
 
     /** Reads the next edit and applies it to the delegate. */
     void replayNext(EditReader in);
@@ -30,7 +27,7 @@ interface EditLogging<D, C> extends TrackedCollection {
     /** Returns this wrapper if the recorder owns it. Otherwise returns the delegate, as the log is another actor's. */
     @SuppressWarnings("unchecked") // a wrapper implements the same interface as its delegate
     default D viewFor(EditRecorder recorder) {
-        return recorder == owner() ? (D) this : delegate();
+        return edits().isOwnedBy(recorder) ? (D) this : delegate();
     }
 
     /**
@@ -57,7 +54,7 @@ interface EditLogging<D, C> extends TrackedCollection {
 
     @Override
     default void writeEdits(Packer out) {
-        edits().write(out, codec());
+        edits().write(out);
     }
 
     @Override

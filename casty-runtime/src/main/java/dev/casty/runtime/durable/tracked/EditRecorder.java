@@ -99,7 +99,7 @@ public final class EditRecorder implements Recorder {
     public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
         var own = list instanceof TrackedList<E> existing ? existing.viewFor(this) : list;
         var wrapper =
-                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> TrackedList.of(each, element, this));
+                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedList<>(each, element, this));
         hasForeignCodec = wrapper instanceof TrackedList<E> recorded && recorded.codec() != element;
         return wrapper;
     }

@@ -56,9 +56,9 @@ public interface TrackedCollection {
         return new TrackedMap<>(delegate, key, value, null);
     }
 
-    /** Returns a view of a list that implements {@link TrackedCollection}, and has random access if the list does. */
+    /** Returns a view of a random-access list that implements {@link TrackedCollection}. */
     static <E> List<E> ofList(List<E> delegate, Codec<E> element) {
-        return TrackedList.of(delegate, element, null);
+        return new TrackedList<>(delegate, element, null);
     }
 
     /** Returns a view of a set that implements {@link TrackedCollection}. */

@@ -16,14 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
 final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
         implements Deque<E>, TrackedElements<E, Deque<E>> {
-    private final Codec<E> codec;
-    private final @Nullable EditRecorder owner;
-    private final EditLog<Codec<E>> edits = new EditLog<>();
+    private final EditLog<Codec<E>> edits;
 
     TrackedDeque(Deque<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
         super(delegate);
-        this.codec = codec;
-        this.owner = owner;
+        edits = new EditLog<>(codec, owner);
     }
 
     // ---- recording
@@ -56,16 +53,6 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     }
 
     @Override
-    public @Nullable EditRecorder owner() {
-        return owner;
-    }
-
-    @Override
-    public Codec<E> codec() {
-        return codec;
-    }
-
-    @Override
     public EditLog<Codec<E>> edits() {
         return edits;
     }
@@ -75,11 +62,11 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
         int opcode = in.opcode();
         switch (opcode) {
             case Edit.CLEAR -> delegate.clear();
-            case IndexedEdit.APPEND -> delegate.addLast(in.value(codec));
+            case IndexedEdit.APPEND -> delegate.addLast(in.value(codec()));
             case IndexedEdit.INSERT -> {
                 in.number(0, 0);
                 in.number(1, 1);
-                delegate.addFirst(in.value(codec));
+                delegate.addFirst(in.value(codec()));
             }
             case IndexedEdit.REMOVE -> remove(in.indexes(delegate.size()));
             default -> throw in.unknown(opcode);

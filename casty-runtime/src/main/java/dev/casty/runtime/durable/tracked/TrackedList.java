@@ -9,49 +9,39 @@ import dev.casty.runtime.durable.tracked.edit.IndexedEdit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /** A list that records its edits by index. */
-class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E, List<E>> {
-    private final Codec<E> codec;
-    private final @Nullable EditRecorder owner;
-    private final EditLog<Codec<E>> edits = new EditLog<>();
+final class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E, List<E>> {
+    private final EditLog<Codec<E>> edits;
 
-    private TrackedList(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+    TrackedList(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
         super(delegate);
-        this.codec = codec;
-        this.owner = owner;
-    }
-
-    static <E> List<E> of(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
-        return delegate instanceof RandomAccess
-                ? new RandomAccessList<>(delegate, codec, owner)
-                : new TrackedList<>(delegate, codec, owner);
+        edits = new EditLog<>(codec, owner);
     }
 
     @Override
-    final TrackedList<E> root() {
+    TrackedList<E> root() {
         return this;
     }
 
     @Override
-    final int offset() {
+    int offset() {
         return 0;
     }
 
-    final void record(IndexedEdit<E> edit) {
+    void record(IndexedEdit<E> edit) {
         edits.add(edit, delegate.size());
     }
 
-    final void recordInsert(int index, E element) {
+    void recordInsert(int index, E element) {
         record(
                 index == delegate.size() - 1
                         ? new IndexedEdit.Append<>(element)
                         : new IndexedEdit.Insert<>(index, Collections.singletonList(element)));
     }
 
-    final void recordInserts(int index, int count) {
+    void recordInserts(int index, int count) {
         var elements = new ArrayList<>(delegate.subList(index, index + count));
         if (index + count == delegate.size()) {
             elements.forEach(element -> record(new IndexedEdit.Append<>(element)));
@@ -66,23 +56,13 @@ class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E
     }
 
     @Override
-    public final @Nullable EditRecorder owner() {
-        return owner;
-    }
-
-    @Override
-    public final Codec<E> codec() {
-        return codec;
-    }
-
-    @Override
-    public final EditLog<Codec<E>> edits() {
+    public EditLog<Codec<E>> edits() {
         return edits;
     }
 
     @Override
-    public final void replayNext(EditReader in) {
-        replay(in.opcode(), in, delegate, codec);
+    public void replayNext(EditReader in) {
+        replay(in.opcode(), in, delegate, codec());
     }
 
     static <E> void replay(int opcode, EditReader in, List<E> list, Codec<E> codec) {
@@ -114,12 +94,6 @@ class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E
             list.remove(indexes[0]);
         } else {
             list.removeIf(new IndexPredicate<>(indexes));
-        }
-    }
-
-    private static final class RandomAccessList<E> extends TrackedList<E> implements RandomAccess {
-        RandomAccessList(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
-            super(delegate, codec, owner);
         }
     }
 }

@@ -25,14 +25,13 @@ final class TrackedMap<K, V>
     private final Map<K, V> delegate;
     private final Codec<K> keyCodec;
     private final Codec<V> valueCodec;
-    private final @Nullable EditRecorder owner;
-    private final EditLog<MapEdit.EntryCodec<K, V>> edits = new EditLog<>();
+    private final EditLog<MapEdit.EntryCodec<K, V>> edits;
 
     TrackedMap(Map<K, V> delegate, Codec<K> keyCodec, Codec<V> valueCodec, @Nullable EditRecorder owner) {
         this.delegate = delegate;
-        this.owner = owner;
         this.keyCodec = keyCodec;
         this.valueCodec = valueCodec;
+        edits = new EditLog<>(this, owner);
     }
 
     // ---- recording
@@ -87,16 +86,6 @@ final class TrackedMap<K, V>
     @Override
     public Map<K, V> delegate() {
         return delegate;
-    }
-
-    @Override
-    public @Nullable EditRecorder owner() {
-        return owner;
-    }
-
-    @Override
-    public TrackedMap<K, V> codec() {
-        return this;
     }
 
     @Override

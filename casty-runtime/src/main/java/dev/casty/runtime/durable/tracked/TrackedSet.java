@@ -21,14 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A set that records its edits by element. */
 final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElements<E, Set<E>> {
-    private final Codec<E> codec;
-    private final @Nullable EditRecorder owner;
-    private final EditLog<Codec<E>> edits = new EditLog<>();
+    private final EditLog<Codec<E>> edits;
 
     TrackedSet(Set<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
         super(delegate);
-        this.codec = codec;
-        this.owner = owner;
+        edits = new EditLog<>(codec, owner);
     }
 
     private void recordRemove(E element) {
@@ -92,21 +89,11 @@ final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElemen
     /** The codec preserves the element comparison of {@code BigDecimal} only if the copy is sorted too. */
     @Override
     public Consumer<Packer> copy() {
-        if (codec != Codecs.BIG_DECIMAL || !(delegate instanceof TreeSet<E> sorted)) {
+        if (codec() != Codecs.BIG_DECIMAL || !(delegate instanceof TreeSet<E> sorted)) {
             return TrackedElements.super.copy();
         }
         var copy = new TreeSet<>(sorted);
-        return out -> Codecs.set(codec).write(out, copy);
-    }
-
-    @Override
-    public @Nullable EditRecorder owner() {
-        return owner;
-    }
-
-    @Override
-    public Codec<E> codec() {
-        return codec;
+        return out -> Codecs.set(codec()).write(out, copy);
     }
 
     @Override
@@ -119,9 +106,9 @@ final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElemen
         int opcode = in.opcode();
         switch (opcode) {
             case Edit.CLEAR -> delegate.clear();
-            case SetEdit.ADD -> in.require(delegate.add(in.value(codec)), "a new set element, found a duplicate");
+            case SetEdit.ADD -> in.require(delegate.add(in.value(codec())), "a new set element, found a duplicate");
             case SetEdit.REMOVE ->
-                in.require(delegate.remove(in.value(codec)), "an existing set element, found a missing one");
+                in.require(delegate.remove(in.value(codec())), "an existing set element, found a missing one");
             default -> throw in.unknown(opcode);
         }
     }

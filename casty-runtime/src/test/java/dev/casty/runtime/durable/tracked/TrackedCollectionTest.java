@@ -259,7 +259,7 @@ class TrackedCollectionTest {
 
     @Test
     void aListHasRandomAccessIfItsDelegateHas() {
-        var linked = TrackedCollection.ofList(new LinkedList<>(List.of(1)), Codecs.INTEGER);
+        var linked = new EditRecorder().list(new LinkedList<>(List.of(1)), Codecs.INTEGER);
 
         assertThat(list).isInstanceOf(RandomAccess.class);
         assertThat(list.subList(0, 0)).isInstanceOf(RandomAccess.class);

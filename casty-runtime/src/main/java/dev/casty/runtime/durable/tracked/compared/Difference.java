@@ -18,7 +18,7 @@ public sealed interface Difference {
     /** {@code isLegacy} says whether Preview 5 can replay the edits. */
     record Edits(Consumer<Packer> writer, boolean isLegacy) implements Difference {}
 
-    static <C> Difference of(EditLog<C> log, C codec, boolean isLegacy) {
-        return log.hasOverflowed() ? WHOLE : new Edits(out -> log.write(out, codec), isLegacy);
+    static Difference of(EditLog<?> log, boolean isLegacy) {
+        return log.hasOverflowed() ? WHOLE : new Edits(log::write, isLegacy);
     }
 }

@@ -106,15 +106,15 @@ final class KeyDiff implements MapEdit.EntryCodec<Bytes, Bytes> {
         var values = after.values;
         if (values == null) {
             IntFunction<Edit<Codec<Bytes>>> add = index -> new SetEdit.Add<>(key(after, index));
-            return Difference.of(log(SetEdit.Remove::new, add), Bytes.codec(), isLegacy);
+            return Difference.of(log(Bytes.codec(), SetEdit.Remove::new, add), isLegacy);
         }
         IntFunction<Edit<MapEdit.EntryCodec<Bytes, Bytes>>> put =
                 index -> new MapEdit.Put<>(key(after, index), new Bytes(values.encoded(index)));
-        return Difference.of(log(MapEdit.Remove::new, put), this, isLegacy);
+        return Difference.of(log(this, MapEdit.Remove::new, put), isLegacy);
     }
 
-    private <C> EditLog<C> log(Function<Bytes, Edit<C>> removal, IntFunction<Edit<C>> addition) {
-        var log = new EditLog<C>();
+    private <C> EditLog<C> log(C codec, Function<Bytes, Edit<C>> removal, IntFunction<Edit<C>> addition) {
+        var log = new EditLog<>(codec, null);
         removed.stream().forEach(index -> log.add(removal.apply(key(before, index)), after.size()));
         written.stream().forEach(index -> log.add(addition.apply(index), after.size()));
         return log;

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 final class SequenceDiff {
 
     private final Elements after;
-    private final EditLog<Codec<Bytes>> log = new EditLog<>();
+    private final EditLog<Codec<Bytes>> log = new EditLog<>(Bytes.codec(), null);
     private boolean isLegacy;
 
     private SequenceDiff(Elements after) {
@@ -25,7 +25,7 @@ final class SequenceDiff {
         }
         var diff = new SequenceDiff(after);
         hunks.forEach(each -> diff.replace(each.newStart(), each.removed(), each.added()));
-        return Difference.of(diff.log, Bytes.codec(), diff.isLegacy);
+        return Difference.of(diff.log, diff.isLegacy);
     }
 
     /** The earlier hunks have been applied by then, so the position is the same in both versions. */

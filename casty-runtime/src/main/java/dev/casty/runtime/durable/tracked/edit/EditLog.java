@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.tracked.edit;
 
 import dev.casty.codec.Packer;
+import dev.casty.spi.Recorder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,28 @@ public final class EditLog<C> {
 
     private static final int INITIAL_CAPACITY = 4;
 
+    private final C codec;
+    private final @Nullable Recorder owner;
+
     /** Null while there are none, which is most of the time. */
     private @Nullable List<Edit<C>> log;
 
     private int weight;
     private boolean overflowed;
+
+    /** {@code owner} is the recorder that wrapped the collection for an actor, or null if no actor owns the log. */
+    public EditLog(C codec, @Nullable Recorder owner) {
+        this.codec = codec;
+        this.owner = owner;
+    }
+
+    public C codec() {
+        return codec;
+    }
+
+    public boolean isOwnedBy(Recorder recorder) {
+        return recorder == owner;
+    }
 
     public boolean isEdited() {
         return overflowed || log != null;
@@ -70,7 +88,7 @@ public final class EditLog<C> {
         overflowed = false;
     }
 
-    public void write(Packer out, C codec) {
+    public void write(Packer out) {
         if (overflowed) {
             throw new IllegalStateException("the edit log has overflowed, so the whole collection must be written");
         }
