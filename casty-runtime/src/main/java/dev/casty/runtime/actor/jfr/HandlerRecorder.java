@@ -18,15 +18,7 @@ final class HandlerRecorder implements MessageListener {
 
     @Override
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
-        if (running instanceof HandlerEvent event) {
-            event.end();
-            if (event.shouldCommit()) {
-                event.actor = message.receiver().path();
-                event.message = message.name();
-                event.failure = nameOf(failure);
-                event.commit();
-            }
-        }
+        end(running, message, failure);
     }
 
     @Override
@@ -41,18 +33,18 @@ final class HandlerRecorder implements MessageListener {
 
     @Override
     public void answered(MessageInfo ask, @Nullable Object context, long nanos, @Nullable Throwable failure) {
-        if (context instanceof AskEvent event) {
+        end(context, ask, failure);
+    }
+
+    private static void end(@Nullable Object begun, MessageInfo message, @Nullable Throwable failure) {
+        if (begun instanceof MessageEvent event) {
             event.end();
             if (event.shouldCommit()) {
-                event.actor = ask.receiver().path();
-                event.message = ask.name();
-                event.failure = nameOf(failure);
+                event.actor = message.receiver().path();
+                event.message = message.name();
+                event.failure = failure == null ? null : failure.getClass().getName();
                 event.commit();
             }
         }
-    }
-
-    private static @Nullable String nameOf(@Nullable Throwable failure) {
-        return failure == null ? null : failure.getClass().getName();
     }
 }
