@@ -5,6 +5,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
+import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.TopLevelActors;
@@ -65,7 +66,7 @@ final class SystemShutdown {
             boolean drainsMailboxes) {
         name = config.name();
         // Half of the range, so that deadlines still compare correctly.
-        timeoutNanos = Math.min(TimeUnit.NANOSECONDS.convert(config.shutdownTimeout()), Long.MAX_VALUE / 2);
+        timeoutNanos = Timers.nanos(config.shutdownTimeout());
         stoppingNanos = Math.min(timeoutNanos / 10, MAX_STOPPING_NANOS);
         this.platform = platform;
         this.actors = actors;

@@ -3,21 +3,13 @@ package dev.casty.runtime.readmodel.keys;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.timer.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /** Waits for the result of a read through the dispatcher, so that time passes in a simulation. Thread-safe. */
-public final class BlockingReads {
-
-    private final Platform platform;
-    private final long timeoutNanos;
-
-    public BlockingReads(Platform platform, Duration timeout) {
-        this.platform = platform;
-        timeoutNanos = Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
-    }
+public record BlockingReads(Platform platform, Duration timeout) {
 
     /**
      * Blocks until the read has completed.
@@ -41,15 +33,14 @@ public final class BlockingReads {
         var thread = Thread.currentThread();
         var unused =
                 read.whenComplete((result, failure) -> platform.dispatcher().unpark(thread));
-        long deadline = platform.clock().nanoTime() + timeoutNanos;
+        long deadline = platform.clock().nanoTime() + Timers.nanos(timeout);
         while (!read.isDone()) {
             long remaining = deadline - platform.clock().nanoTime();
             if (thread.isInterrupted()) {
                 throw new JournalException("interrupted while reading the stored keys");
             } else if (remaining <= 0) {
                 throw new JournalUnavailableException(
-                        "the stored keys could not be read within " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos)
-                                + " ms; it is safe to retry",
+                        "the stored keys could not be read within " + timeout.toMillis() + " ms; it is safe to retry",
                         null);
             }
             platform.dispatcher().park(remaining);

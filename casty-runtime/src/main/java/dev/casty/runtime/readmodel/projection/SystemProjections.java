@@ -4,6 +4,7 @@ import dev.casty.Cancellable;
 import dev.casty.Health;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -173,8 +173,7 @@ public final class SystemProjections implements Projections {
     }
 
     private boolean await(String name, Duration timeout, PoolExhaustion.Waiter waiter) {
-        long deadline =
-                platform.clock().nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
+        long deadline = platform.clock().nanoTime() + Timers.nanos(timeout);
         var progress = progressOf(name);
         long end = progress.end();
         var pause = ExponentialBackoff.ofMillis(FIRST_AWAIT_MILLIS, MAX_AWAIT_MILLIS);
