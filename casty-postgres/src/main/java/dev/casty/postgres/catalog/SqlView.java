@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * a removed column that nothing uses is null, and any other column fails when it is read. A retyped component also appears
  * under the name of its column in the table.
  */
-final class SqlView {
+record SqlView(ViewTable view, Tables tables, String name) {
     private static final Pattern PARAMETER = Pattern.compile("#(\\w+)");
 
     /** The columns of the table that the view reads. */
@@ -107,18 +107,8 @@ final class SqlView {
     private static final String IS_EXACT =
             "(#exists AND #shape @> #columns AND #shape <@ #columns AND #sources @> #columns)";
 
-    private final ViewTable view;
-    private final Tables tables;
-    private final String name;
-
-    private SqlView(ViewTable view, Tables tables) {
-        this.view = view;
-        this.tables = tables;
-        name = tables.name(view.sqlView());
-    }
-
     static CatalogItem of(ViewTable view, Tables tables) {
-        var sql = new SqlView(view, tables);
+        var sql = new SqlView(view, tables, tables.name(view.sqlView()));
         return new CatalogItem(
                 CatalogItem.Kind.SQL_VIEW,
                 CatalogItem.Need.WANTED,

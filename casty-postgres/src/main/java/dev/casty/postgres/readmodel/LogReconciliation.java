@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * which is restored with the log, and the writer table, which is restored with the states. These checkpoints differ only if the
  * tables are from different times. No transaction ids or clocks are involved, so the result survives any kind of copy.
  */
-public final class LogReconciliation {
+public record LogReconciliation(DatabaseConnection connection) {
     private static final Logger LOG = LoggerFactory.getLogger(LogReconciliation.class);
 
     /** The retention may have emptied the log, so the positions count too. */
@@ -63,16 +63,10 @@ public final class LogReconciliation {
         ON CONFLICT (id) DO UPDATE SET session = excluded.session
         """;
 
-    private final DatabaseConnection connection;
-
     private record Checkpoints(long ofLog, long ofStates, long end) {
         static Checkpoints read(ResultSet row) throws SQLException {
             return new Checkpoints(row.getLong(1), row.getLong(2), row.getLong(3));
         }
-    }
-
-    LogReconciliation(DatabaseConnection connection) {
-        this.connection = connection;
     }
 
     /** Repairs what it can before a writer uses the connection, and fails if new events would make things worse. */

@@ -7,17 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A path in the wait-for graph of one node, on which each wait is blocked by the next. */
-public final class WaitPath {
+public record WaitPath(@Nullable WaitPath previous, WaitEdge last) {
     /** A search ends after this many waits, and leaves any deadlock beyond them to the timeouts. */
     private static final int MAX_WAITS = 10_000;
-
-    private final @Nullable WaitPath previous;
-    private final WaitEdge last;
-
-    private WaitPath(@Nullable WaitPath previous, WaitEdge last) {
-        this.previous = previous;
-        this.last = last;
-    }
 
     /**
      * Returns a shortest path to each wait of this kind that blocks {@code first}, directly or indirectly. The result begins
@@ -43,10 +35,6 @@ public final class WaitPath {
     /** Whether this path has led back to the wait at which it began. */
     public boolean isCycle(WaitEdge first) {
         return previous != null && last == first;
-    }
-
-    public WaitEdge last() {
-        return last;
     }
 
     /** Returns the waits in order, including the last. */

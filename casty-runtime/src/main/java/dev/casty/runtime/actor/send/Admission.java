@@ -21,19 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Applies a bounded mailbox's overflow policy to an incoming message: it fails the send, drops the oldest message, or
  * blocks the sender. Runs on the sender's thread.
  */
-public final class Admission {
+public record Admission(ReceivingCell cell, BoundedQueue queue, Mailbox.WhenFull whenFull) {
     /** The interval at which a blocked sender checks whether the actor has stopped. */
     private static final long STOP_CHECK_NANOS = 100_000_000;
-
-    private final ReceivingCell cell;
-    private final BoundedQueue queue;
-    private final Mailbox.WhenFull whenFull;
-
-    public Admission(ReceivingCell cell, BoundedQueue queue, Mailbox.WhenFull whenFull) {
-        this.cell = cell;
-        this.queue = queue;
-        this.whenFull = whenFull;
-    }
 
     /** Returns whether the element was enqueued. If not, it was rejected, has timed out, or is a deferred delivery. */
     public boolean offer(Object element) {
