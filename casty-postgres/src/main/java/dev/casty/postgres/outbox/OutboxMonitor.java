@@ -2,12 +2,11 @@ package dev.casty.postgres.outbox;
 
 import dev.casty.Health;
 import dev.casty.postgres.outbox.OutboxCensus.Count;
+import dev.casty.runtime.time.RateLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,19 +24,15 @@ final class OutboxMonitor {
     private static final Duration FAILING_AFTER = Duration.ofSeconds(5);
 
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
-    private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
-
-    private enum Problem {
-        NOT_RELAYED,
-        NOT_COUNTED,
-        UNREADABLE,
-        STUCK
-    }
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
     private final String table;
     private final OutboxCensus census;
     private final LongSupplier nanoTime;
-    private final Map<Problem, Long> lastLogged = new EnumMap<>(Problem.class);
+    private final RateLimit relayWarnings = new RateLimit(1, LOG_INTERVAL);
+    private final RateLimit censusWarnings = new RateLimit(1, LOG_INTERVAL);
+    private final RateLimit unreadableWarnings = new RateLimit(1, LOG_INTERVAL);
+    private final RateLimit stuckWarnings = new RateLimit(1, LOG_INTERVAL);
     private volatile @Nullable Long failingSinceNanos;
 
     OutboxMonitor(String table, OutboxCensus census, LongSupplier nanoTime) {
@@ -50,7 +45,7 @@ final class OutboxMonitor {
         if (failingSinceNanos == null) {
             failingSinceNanos = nanoTime.getAsLong();
         }
-        if (isDue(Problem.NOT_RELAYED)) {
+        if (isDue(relayWarnings)) {
             LOG.warn("The outbox {} can't be relayed; its messages are kept and retried. Cause: {}", table, cause);
         }
     }
@@ -62,21 +57,21 @@ final class OutboxMonitor {
     /** Logs the problems that the census has found, each at most once a minute. */
     void logCensus() {
         var failure = census.failure();
-        if (failure.isPresent() && isDue(Problem.NOT_COUNTED)) {
+        if (failure.isPresent() && isDue(censusWarnings)) {
             LOG.warn("The outbox {} can't be counted, so its gauges are unknown. Cause: {}", table, failure.get());
         }
         census.current().ifPresent(this::log);
     }
 
     private void log(Count count) {
-        if (count.failedRows() > 0 && isDue(Problem.UNREADABLE)) {
+        if (count.failedRows() > 0 && isDue(unreadableWarnings)) {
             LOG.warn(
                     "The outbox {} has {} unreadable messages, and later messages to their receivers wait. Deploy a"
                             + " version that can read them, or delete their rows. One of them is {}",
                     table,
                     count.failedRows(),
                     count.exampleFailure());
-        } else if (count.failedRows() == 0 && isStuck(count) && isDue(Problem.STUCK)) {
+        } else if (count.failedRows() == 0 && isStuck(count) && isDue(stuckWarnings)) {
             LOG.warn(
                     "The outbox {} has {} waiting messages, the oldest for {} s. Its receiver {} may be slow or"
                             + " failing, or the relay may be full. Check the effects of {}, and resend or drop its dead"
@@ -93,14 +88,8 @@ final class OutboxMonitor {
         return count.oldest().compareTo(STUCK_AFTER) >= 0;
     }
 
-    private boolean isDue(Problem problem) {
-        long now = nanoTime.getAsLong();
-        var last = lastLogged.get(problem);
-        if (last != null && now - last < LOG_INTERVAL_NANOS) {
-            return false;
-        }
-        lastLogged.put(problem, now);
-        return true;
+    private boolean isDue(RateLimit warnings) {
+        return warnings.take(nanoTime.getAsLong()) >= 0;
     }
 
     List<Health.Reason> health() {
