@@ -1,6 +1,7 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.DatabaseConnection.RowMapper;
 import dev.casty.postgres.database.ViewTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -115,16 +116,13 @@ public final class ViewRegistry {
 
     /** Unless another process is running, anything may have happened since the last check. */
     void register(DatabaseConnection connection, Subject subject, String settings) throws SQLException {
-        check(
-                connection,
-                subject,
-                isShared ? foreign + " OR " + gap + " OR NOT EXISTS (" + live + ")" : "true",
-                settings);
+        var missed = isShared ? foreign + " OR " + gap + " OR NOT EXISTS (" + live + ")" : "true";
+        renew(connection, subject, missed, settings, ViewRegistry::part);
     }
 
     /** Renews this process's entries, and returns their condition. {@code settings} are further columns to evaluate. */
     List<Part> check(DatabaseConnection connection, Subject subject, String settings) throws SQLException {
-        return check(connection, subject, foreign + " OR " + gap, settings);
+        return renew(connection, subject, foreign + " OR " + gap, settings, ViewRegistry::part);
     }
 
     /** The result of a view's check. */
@@ -133,24 +131,17 @@ public final class ViewRegistry {
     /** Like {@link #check}, and also looks for the marks of a {@link ViewBackfill}, which saves an idle view a statement. */
     Status checkView(DatabaseConnection connection, Subject subject) throws SQLException {
         var marks = ", EXISTS (SELECT FROM {view} m WHERE m.name = v.name AND m.part > '!' AND m.part < '#')";
-        var rows = connection.query(
-                CHECK.formatted(foreign + " OR " + gap, foreign + marks),
-                row -> Map.entry(part(row), row.getBoolean(5)),
-                subject.name(),
-                subject.sorted(),
-                holder);
+        var rows = renew(
+                connection, subject, foreign + " OR " + gap, marks, row -> Map.entry(part(row), row.getBoolean(5)));
         return new Status(
                 rows.stream().map(Map.Entry::getKey).toList(), rows.getFirst().getValue());
     }
 
-    private List<Part> check(DatabaseConnection connection, Subject subject, String missed, String settings)
+    private <T> List<T> renew(
+            DatabaseConnection connection, Subject subject, String missed, String furtherColumns, RowMapper<T> mapper)
             throws SQLException {
-        return connection.query(
-                CHECK.formatted(missed, foreign + settings),
-                ViewRegistry::part,
-                subject.name(),
-                subject.sorted(),
-                holder);
+        var sql = CHECK.formatted(missed, foreign + furtherColumns);
+        return connection.query(sql, mapper, subject.name(), subject.sorted(), holder);
     }
 
     /** Returns the query for {@link #part}. It takes a subject's name and its parts, and selects the oldest first. */
