@@ -39,10 +39,14 @@ record PostgresEventLog(ConnectionPool pool, Connector source, DatabaseCheck dat
         """;
 
     /** Locks the classes' rows, so that events are not purged while a projection is moved to the beginning. */
-    static final String LOCK_RETENTION = """
+    private static final String LOCK_RETENTION = """
         INSERT INTO {retention} AS r (emitter_type) SELECT DISTINCT unnest(?::text[]) ORDER BY 1
         ON CONFLICT (emitter_type) DO UPDATE SET checked_to = r.checked_to RETURNING emitter_type, is_purged, checked_to
         """;
+
+    /** Takes the locks of {@link #LOCK_RETENTION}, and selects the classes of which events have been purged. */
+    static final String LOCK_AND_FIND_PURGED =
+            "WITH locked AS (" + LOCK_RETENTION + ") SELECT emitter_type FROM locked WHERE is_purged";
 
     /**
      * The log is roughly in the order of time, so the first event that hasn't expired ends the search. The result is the id of an
@@ -155,10 +159,5 @@ record PostgresEventLog(ConnectionPool pool, Connector source, DatabaseCheck dat
         });
         return new ProjectionCursor(
                 projection, transactions == null ? new OwnTransactions(source) : transactions, pool, tables, database);
-    }
-
-    /** Returns the class in a row of {@link #LOCK_RETENTION}, if any of its events have been purged. */
-    static Optional<String> purgedType(ResultSet row) throws SQLException {
-        return row.getBoolean(2) ? Optional.of(row.getString(1)) : Optional.empty();
     }
 }

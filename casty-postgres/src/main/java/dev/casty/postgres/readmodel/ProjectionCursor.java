@@ -432,11 +432,7 @@ final class ProjectionCursor implements LogStore.Cursor {
         var emitters = projection.emitters().toArray(String[]::new);
         inTransaction(false, (session, connection) -> {
             var purged =
-                    session
-                            .query(PostgresEventLog.LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters)
-                            .stream()
-                            .flatMap(Optional::stream)
-                            .toList();
+                    session.query(PostgresEventLog.LOCK_AND_FIND_PURGED, row -> row.getString(1), (Object) emitters);
             ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purged);
             session.update("SELECT FROM {projection} WHERE name = ? ORDER BY partition FOR UPDATE", projection.name());
             reset.run(() -> connection);

@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -88,12 +87,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
     void register(Projector projection, Consumer<String> warnings) throws SQLException {
         var name = projection.name();
         var emitters = projection.emitters().toArray(String[]::new);
-        var purged =
-                connection
-                        .query(PostgresEventLog.LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters)
-                        .stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        var purged = connection.queryStrings(PostgresEventLog.LOCK_AND_FIND_PURGED, (Object) emitters);
         var stored = connection.query(
                 "SELECT emitters, partitions FROM {projection} WHERE name = ? ORDER BY partition",
                 row -> new Position(strings(row, 1), row.getInt(2)),
