@@ -108,17 +108,7 @@ public final class BackupReplica {
     }
 
     private static void sendState(Fetch fetch, ReplicaState state, Consumer<ReplicationMessage> reply) {
-        var chunks = state.chunks();
-        for (int at = 0; at < chunks.size(); at++) {
-            reply.accept(new Fetched(
-                    fetch.shard(),
-                    fetch.epoch(),
-                    fetch.key(),
-                    at == 0,
-                    at == chunks.size() - 1,
-                    state.head(),
-                    chunks.get(at)));
-        }
+        state.chunks().forEach(chunk -> reply.accept(new Fetched(fetch.shard(), fetch.epoch(), fetch.key(), chunk)));
     }
 
     private void apply(Write write, Consumer<ReplicationMessage> reply) {
@@ -160,20 +150,9 @@ public final class BackupReplica {
 
     private void write(Write write, WriteCallback written) {
         switch (write) {
-            case Install install ->
-                store.install(
-                        install.shard(),
-                        install.key(),
-                        install.head(),
-                        install.first(),
-                        install.last(),
-                        install.entries(),
-                        written);
+            case Install install -> store.install(install.shard(), install.key(), install.chunk(), written);
             case Drop drop -> store.drop(drop.shard(), drop.key(), written);
-            case Append append -> {
-                Entry entry = append.entry();
-                store.append(append.shard(), append.key(), append.head(), entry, written);
-            }
+            case Append append -> store.append(append.shard(), append.key(), append.head(), append.entry(), written);
         }
     }
 }

@@ -244,9 +244,9 @@ public final class QuorumPrimary implements ShardPrimary {
                     onHeadsReceived(stream);
                 }
             }
-            case Fetched chunk -> {
+            case Fetched fetched -> {
                 if (phase == Phase.FETCHING) {
-                    fetcher.received(from, chunk);
+                    fetcher.received(from, fetched.key(), fetched.chunk());
                 }
             }
             case Ack ack -> {

@@ -22,20 +22,20 @@ public record ReplicaState(ReplicaHead head, List<Entry> entries) {
     }
 
     /** Splits the entries into chunks that fit in a message. Returns at least one. */
-    List<List<Entry>> chunks() {
-        var chunks = new ArrayList<List<Entry>>();
+    List<StateChunk> chunks() {
+        var chunks = new ArrayList<StateChunk>();
         var chunk = new ArrayList<Entry>();
         int bytes = 0;
         for (var each : entries) {
             if (!chunk.isEmpty() && bytes + each.payload().length > CHUNK_BYTES) {
-                chunks.add(chunk);
+                chunks.add(new StateChunk(chunks.isEmpty(), false, head, chunk));
                 chunk = new ArrayList<>();
                 bytes = 0;
             }
             chunk.add(each);
             bytes += each.payload().length;
         }
-        chunks.add(chunk);
+        chunks.add(new StateChunk(chunks.isEmpty(), true, head, chunk));
         return chunks;
     }
 }

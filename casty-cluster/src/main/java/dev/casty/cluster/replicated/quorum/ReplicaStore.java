@@ -270,15 +270,8 @@ public final class ReplicaStore {
     }
 
     /** Stores a chunk of a replacement state. The old state stays valid until the last chunk is stored. */
-    void install(
-            Shard shard,
-            String key,
-            ReplicaHead head,
-            boolean first,
-            boolean last,
-            List<Entry> entries,
-            WriteCallback written) {
-        write(shard, key, ReplicaRecord.chunk(head, first, last, entries), written);
+    void install(Shard shard, String key, StateChunk chunk, WriteCallback written) {
+        write(shard, key, ReplicaRecord.chunk(chunk.head(), chunk.first(), chunk.last(), chunk.entries()), written);
     }
 
     /** Removes a key from memory and from the journal, without leaving a tombstone. */

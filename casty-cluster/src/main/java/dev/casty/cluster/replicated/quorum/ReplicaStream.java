@@ -230,14 +230,10 @@ final class ReplicaStream {
     }
 
     private void install(String key, ReplicaState state) {
-        var chunks = state.chunks();
         long bytes = ReplicaTraffic.OVERHEAD_BYTES;
-        for (int at = 0; at < chunks.size(); at++) {
-            var chunk = chunks.get(at);
-            bytes += chunk.stream().mapToInt(each -> each.payload().length).sum();
-            boolean last = at == chunks.size() - 1;
-            send(new Install(
-                    primary.shard(), primary.epoch(), round, ++index, key, at == 0, last, state.head(), chunk));
+        for (var chunk : state.chunks()) {
+            bytes += chunk.payloadBytes();
+            send(new Install(primary.shard(), primary.epoch(), round, ++index, key, chunk));
         }
         transfers.add(index, bytes);
         for (var each : appendedDuringRead) {
@@ -271,7 +267,12 @@ final class ReplicaStream {
         send(
                 isNewKey
                         ? new Install(
-                                primary.shard(), primary.epoch(), round, ++index, key, true, true, head, List.of(entry))
+                                primary.shard(),
+                                primary.epoch(),
+                                round,
+                                ++index,
+                                key,
+                                StateChunk.whole(head, List.of(entry)))
                         : new Append(primary.shard(), primary.epoch(), round, ++index, key, head, entry));
         writes.add(index, ReplicaTraffic.chargeFor(entry));
         if (synced) {

@@ -25,9 +25,7 @@ import dev.casty.cluster.replicated.quorum.ReplicationMessage.StartRound;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.MalformedException;
-import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 
 /** Encodes and decodes replication messages. Input is untrusted, so every length is checked against the buffer. */
 public final class ReplicationCodec {
@@ -57,7 +55,7 @@ public final class ReplicationCodec {
             case Fetch fetch -> writeString(out, fetch.key());
             case Install install -> {
                 writeChange(out, install);
-                writeChunk(out, install.first(), install.last(), install.head(), install.entries());
+                writeChunk(out, install.chunk());
             }
             case Drop drop -> writeChange(out, drop);
             case Append append -> {
@@ -68,7 +66,7 @@ public final class ReplicationCodec {
             case Heads heads -> writeHeads(out, heads);
             case Fetched fetched -> {
                 writeString(out, fetched.key());
-                writeChunk(out, fetched.first(), fetched.last(), fetched.head(), fetched.entries());
+                writeChunk(out, fetched.chunk());
             }
             case Ack ack -> {
                 writeVarint(out, ack.round());
@@ -100,10 +98,10 @@ public final class ReplicationCodec {
         writeString(out, change.key());
     }
 
-    private static void writeChunk(ByteBuf out, boolean first, boolean last, ReplicaHead head, List<Entry> entries) {
-        out.writeByte((first ? FIRST : 0) | (last ? LAST : 0));
-        writeHead(out, head);
-        writeEntries(out, entries);
+    private static void writeChunk(ByteBuf out, StateChunk chunk) {
+        out.writeByte((chunk.first() ? FIRST : 0) | (chunk.last() ? LAST : 0));
+        writeHead(out, chunk.head());
+        writeEntries(out, chunk.entries());
     }
 
     private static void writeHeads(ByteBuf out, Heads heads) {
@@ -128,12 +126,12 @@ public final class ReplicationCodec {
         return switch (kind) {
             case START_ROUND -> new StartRound(shard, epoch, readRound(in));
             case FETCH -> new Fetch(shard, epoch, readKey(in));
-            case INSTALL -> readInstall(shard, epoch, in);
+            case INSTALL -> new Install(shard, epoch, readRound(in), readVarint(in), readKey(in), readChunk(in));
             case DROP -> new Drop(shard, epoch, readRound(in), readVarint(in), readKey(in));
             case APPEND ->
                 new Append(shard, epoch, readRound(in), readVarint(in), readKey(in), readHead(in), readEntry(in));
             case HEADS -> readHeads(shard, epoch, in);
-            case FETCHED -> readFetched(shard, epoch, in);
+            case FETCHED -> new Fetched(shard, epoch, readKey(in), readChunk(in));
             case ACK -> new Ack(shard, epoch, readRound(in), readVarint(in));
             case ROUND_FAILED -> new RoundFailed(shard, epoch, readRound(in));
             case STALE_EPOCH -> new StaleEpoch(shard, epoch, readVarint(in));
@@ -149,27 +147,9 @@ public final class ReplicationCodec {
         return readString(in, ShardedName.MAX_KEY_BYTES);
     }
 
-    private static ReplicationMessage readInstall(Shard shard, long epoch, ByteBuf in) {
-        int round = readRound(in);
-        long index = readVarint(in);
-        var key = readKey(in);
+    private static StateChunk readChunk(ByteBuf in) {
         int flags = readByte(in);
-        return new Install(
-                shard,
-                epoch,
-                round,
-                index,
-                key,
-                (flags & FIRST) != 0,
-                (flags & LAST) != 0,
-                readHead(in),
-                readEntries(in));
-    }
-
-    private static ReplicationMessage readFetched(Shard shard, long epoch, ByteBuf in) {
-        var key = readKey(in);
-        int flags = readByte(in);
-        return new Fetched(shard, epoch, key, (flags & FIRST) != 0, (flags & LAST) != 0, readHead(in), readEntries(in));
+        return new StateChunk((flags & FIRST) != 0, (flags & LAST) != 0, readHead(in), readEntries(in));
     }
 
     private static ReplicationMessage readHeads(Shard shard, long epoch, ByteBuf in) {

@@ -38,23 +38,13 @@ public sealed interface ReplicationMessage {
     /** Asks for the state of a key. */
     record Fetch(Shard shard, long epoch, String key) implements Request {}
 
-    /**
-     * A chunk of a state that replaces the backup's.
-     *
-     * @param first whether this is the first chunk
-     * @param last whether this is the last chunk, which makes the new state take effect
-     */
-    record Install(
-            Shard shard,
-            long epoch,
-            int round,
-            long index,
-            String key,
-            boolean first,
-            boolean last,
-            ReplicaHead head,
-            List<Entry> entries)
-            implements Write {}
+    /** A chunk of a state that replaces the backup's. */
+    record Install(Shard shard, long epoch, int round, long index, String key, StateChunk chunk) implements Write {
+        @Override
+        public List<Entry> entries() {
+            return chunk.entries();
+        }
+    }
 
     /** Removes a key from the backup. */
     record Drop(Shard shard, long epoch, int round, long index, String key) implements Write {}
@@ -75,9 +65,12 @@ public sealed interface ReplicationMessage {
     record Heads(Shard shard, long epoch, int round, boolean last, List<KeyHead> heads) implements Response {}
 
     /** A chunk of a requested state. */
-    record Fetched(
-            Shard shard, long epoch, String key, boolean first, boolean last, ReplicaHead head, List<Entry> entries)
-            implements Response {}
+    record Fetched(Shard shard, long epoch, String key, StateChunk chunk) implements Response {
+        @Override
+        public List<Entry> entries() {
+            return chunk.entries();
+        }
+    }
 
     /** Confirms that all writes of the round up to the index are durable. */
     record Ack(Shard shard, long epoch, int round, long index) implements Response {}

@@ -1,7 +1,6 @@
 package dev.casty.cluster.replicated.quorum;
 
 import dev.casty.cluster.replicated.quorum.ReplicationMessage.Fetch;
-import dev.casty.cluster.replicated.quorum.ReplicationMessage.Fetched;
 import dev.casty.cluster.shard.Baseline;
 import dev.casty.cluster.shard.Shard;
 import java.util.ArrayDeque;
@@ -166,8 +165,8 @@ final class StateFetcher {
         }
     }
 
-    void received(long from, Fetched chunk) {
-        var transfer = transfers.get(chunk.key());
+    void received(long from, String key, StateChunk chunk) {
+        var transfer = transfers.get(key);
         if (transfer == null
                 || transfer.source != from
                 || transfer.written
@@ -180,10 +179,8 @@ final class StateFetcher {
         transfer.started = true;
         transfer.lastProgress = effects.nanoTime();
         transfer.written = chunk.last();
-        transfer.receivedBytes += chunk.entries().stream()
-                .mapToLong(each -> each.payload().length)
-                .sum();
-        store.install(shard, chunk.key(), chunk.head(), chunk.first(), chunk.last(), chunk.entries(), durable -> {
+        transfer.receivedBytes += chunk.payloadBytes();
+        store.install(shard, key, chunk, durable -> {
             if (!durable) {
                 failed.accept("a write to the local journal failed");
             } else if (chunk.last()) {

@@ -69,7 +69,12 @@ class QuorumPrimaryTest {
 
     private void piece(long from, int number) {
         primary.received(
-                from, new Fetched(SHARD, EPOCH, KEY, number == 0, number == 2, HEAD, List.of(ENTRIES.get(number))));
+                from,
+                new Fetched(
+                        SHARD,
+                        EPOCH,
+                        KEY,
+                        new StateChunk(number == 0, number == 2, HEAD, List.of(ENTRIES.get(number)))));
     }
 
     private List<Entry> copy() {

@@ -24,12 +24,13 @@ class ReplicationCodecTest {
     private static final List<ReplicationMessage> MESSAGES = List.of(
             new ReplicationMessage.StartRound(SHARD, 1, Integer.MAX_VALUE),
             new ReplicationMessage.Fetch(new Shard(Consistency.ALL, 7, 0), 2, "all-7:/cart"),
-            new ReplicationMessage.Install(SHARD, 3, 1, 9, "quorum-3:/cart", true, false, HEAD, List.of(ENTRY, ENTRY)),
+            new ReplicationMessage.Install(
+                    SHARD, 3, 1, 9, "quorum-3:/cart", new StateChunk(true, false, HEAD, List.of(ENTRY, ENTRY))),
             new ReplicationMessage.Drop(SHARD, Long.MAX_VALUE, 1, 10, "quorum-3:/cart"),
             new ReplicationMessage.Append(SHARD, 3, 1, 11, "quorum-3:/cart", HEAD, ENTRY),
             new ReplicationMessage.Heads(
                     SHARD, 3, 1, true, List.of(new ReplicationMessage.KeyHead("quorum-3:/a", ReplicaHead.NONE))),
-            new ReplicationMessage.Fetched(SHARD, 3, "quorum-3:/cart", false, true, HEAD, List.of()),
+            new ReplicationMessage.Fetched(SHARD, 3, "quorum-3:/cart", new StateChunk(false, true, HEAD, List.of())),
             new ReplicationMessage.Ack(SHARD, 3, 2, 400),
             new ReplicationMessage.RoundFailed(SHARD, 3, 2),
             new ReplicationMessage.StaleEpoch(SHARD, 3, 4));

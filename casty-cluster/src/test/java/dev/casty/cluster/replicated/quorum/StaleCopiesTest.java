@@ -77,7 +77,7 @@ class StaleCopiesTest implements QuorumPrimary.Effects {
     @Test
     void anOwnerThatCannotDropItsStaleCopyDoesNotOpen() {
         var state = List.of(new Entry(Entry.Kind.SNAPSHOT, new byte[] {1}));
-        store.install(SHARD, KEY, new ReplicaHead(4, 9), true, true, state, safe -> {});
+        store.install(SHARD, KEY, StateChunk.whole(new ReplicaHead(4, 9), state), safe -> {});
         begin();
         journal.refuse(1);
         report(UP_TO_DATE);
