@@ -134,7 +134,7 @@ public final class QuorumPrimary implements ShardPrimary {
         this.store = store;
         this.effects = effects;
         streams = new ReplicaStreams(replicaSet, each -> new ReplicaStream(this, store, traffic, each));
-        fetcher = new StateFetcher(shard, epoch, store, traffic, effects, this::startSyncing, this::close);
+        fetcher = new StateFetcher(this, store, traffic, effects);
     }
 
     @Override
@@ -299,7 +299,7 @@ public final class QuorumPrimary implements ShardPrimary {
     }
 
     /** Starts syncing the backups once the local store is up to date. */
-    private void startSyncing() {
+    void startSyncing() {
         if (phase != Phase.FETCHING || !fetcher.isDone()) {
             return;
         }

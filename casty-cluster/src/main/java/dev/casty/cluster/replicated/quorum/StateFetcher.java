@@ -2,7 +2,6 @@ package dev.casty.cluster.replicated.quorum;
 
 import dev.casty.cluster.replicated.quorum.ReplicationMessage.Fetch;
 import dev.casty.cluster.shard.Baseline;
-import dev.casty.cluster.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
 
 /**
  * Brings a new primary up to date by fetching the newest state of each key from the previous epoch's replicas. States
@@ -22,13 +20,10 @@ final class StateFetcher {
     /** The time without a chunk after which a transfer is restarted. */
     private static final long STALL_TIMEOUT_NANOS = 2_000_000_000;
 
-    private final Shard shard;
-    private final long epoch;
+    private final QuorumPrimary primary;
     private final ReplicaStore store;
     private final ReplicaTraffic traffic;
     private final QuorumPrimary.Effects effects;
-    private final Runnable fetched;
-    private final Consumer<String> failed;
     /** The transfers that have been requested. */
     private final Map<String, Transfer> transfers = new HashMap<>();
 
@@ -37,27 +32,11 @@ final class StateFetcher {
     /** The number of stale local copies whose removal is not durable yet. */
     private int dropping;
 
-    /**
-     * Creates the fetcher for one epoch.
-     *
-     * @param fetched called whenever a state has been stored or dropped
-     * @param failed receives the reason if the fetcher can't continue
-     */
-    StateFetcher(
-            Shard shard,
-            long epoch,
-            ReplicaStore store,
-            ReplicaTraffic traffic,
-            QuorumPrimary.Effects effects,
-            Runnable fetched,
-            Consumer<String> failed) {
-        this.shard = shard;
-        this.epoch = epoch;
+    StateFetcher(QuorumPrimary primary, ReplicaStore store, ReplicaTraffic traffic, QuorumPrimary.Effects effects) {
+        this.primary = primary;
         this.store = store;
         this.traffic = traffic;
         this.effects = effects;
-        this.fetched = fetched;
-        this.failed = failed;
     }
 
     /** The transfer of one key's state. */
@@ -123,12 +102,12 @@ final class StateFetcher {
 
     /** The epoch must not open before the drop is durable: if it failed, the stale copy would become current. */
     private void drop(String key) {
-        store.drop(shard, key, durable -> {
+        store.drop(primary.shard(), key, durable -> {
             if (durable) {
                 dropping--;
-                fetched.run();
+                primary.startSyncing();
             } else {
-                failed.accept("a write to the local journal failed");
+                primary.close("a write to the local journal failed");
             }
         });
     }
@@ -156,7 +135,7 @@ final class StateFetcher {
         transfer.reservedBytes = traffic.estimatedFetchBytes();
         traffic.fetches.charge(transfer.source, transfer.reservedBytes);
         transfers.put(transfer.key, transfer);
-        effects.send(transfer.source, new Fetch(shard, epoch, transfer.key));
+        effects.send(transfer.source, new Fetch(primary.shard(), primary.epoch(), transfer.key));
     }
 
     private void end(Transfer transfer) {
@@ -180,13 +159,13 @@ final class StateFetcher {
         transfer.lastProgress = effects.nanoTime();
         transfer.written = chunk.last();
         transfer.receivedBytes += chunk.payloadBytes();
-        store.install(shard, key, chunk, durable -> {
+        store.install(primary.shard(), key, chunk, durable -> {
             if (!durable) {
-                failed.accept("a write to the local journal failed");
+                primary.close("a write to the local journal failed");
             } else if (chunk.last()) {
                 traffic.onFetched(from, transfer.receivedBytes);
                 end(transfer);
-                fetched.run();
+                primary.startSyncing();
             }
         });
     }
