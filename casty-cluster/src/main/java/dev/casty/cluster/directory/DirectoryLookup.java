@@ -10,7 +10,6 @@ import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.ActorLocator;
 import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.routing.ActorPaths;
@@ -22,7 +21,6 @@ import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
-import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,9 +65,7 @@ public final class DirectoryLookup implements ActorLocator {
             RegisteredCells cells,
             HandoffTracker handoffs,
             MembershipView view,
-            ScopeCheck scopes,
-            Addresses addresses,
-            MessageLimits limits) {
+            ScopeCheck scopes) {
         self = context.self();
         this.directory = directory;
         this.registrar = registrar;
@@ -78,7 +74,7 @@ public final class DirectoryLookup implements ActorLocator {
         this.view = view;
         links = context.links();
         this.scopes = scopes;
-        searches = new ActorLookups<>(context.loop(), addresses, limits, TIMEOUT_NANOS, this::locate);
+        searches = new ActorLookups<>(context, TIMEOUT_NANOS, this::locate);
     }
 
     // ---- lookups for local senders

@@ -1,14 +1,11 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.ClusteredActorFactory;
-import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.random.RandomGenerator;
 
@@ -32,9 +29,6 @@ public record DirectoryServices(
             MembershipView view,
             ClusteredActorFactory factory,
             NamedTargets targets,
-            HandoverOrdering handovers,
-            Addresses addresses,
-            MessageLimits limits,
             ScopeCheck scopes,
             RandomGenerator random,
             int fanout,
@@ -47,12 +41,11 @@ public record DirectoryServices(
         var handoffs = new HandoffTracker(view, loop);
         var publisher = new RegistrationPublisher(self, homes, view, links);
         var gossip = new DirectoryGossip(links, view, loop, random, fanout);
-        var cells = new RegisteredCells(self, directory, factory, targets, handovers, context.local());
-        var registrar = new Registrar(self, loop, directory, view, homes, gossip, publisher, cells, targets);
+        var cells = new RegisteredCells(context, directory, factory, targets);
+        var registrar = new Registrar(context, directory, view, homes, gossip, publisher, cells, targets);
         var antiEntropy = new DirectoryAntiEntropy(directory, homes, handoffs, gossip, links, loop, compareNanos);
         var handoff = new DirectoryHandoff(directory, homes, handoffs, publisher, view, loop, antiEntropy::endHandoff);
-        var lookup =
-                new DirectoryLookup(context, directory, registrar, cells, handoffs, view, scopes, addresses, limits);
+        var lookup = new DirectoryLookup(context, directory, registrar, cells, handoffs, view, scopes);
         return new DirectoryServices(cells, registrar, antiEntropy, handoff, lookup);
     }
 

@@ -16,6 +16,7 @@ import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -42,18 +43,13 @@ public final class RegisteredCells implements HostedActors {
     private volatile Object ownership = new Object();
 
     public RegisteredCells(
-            Peer self,
-            Directory directory,
-            ClusteredActorFactory factory,
-            NamedTargets targets,
-            HandoverOrdering handovers,
-            HostedSystem events) {
-        this.self = self;
+            TargetContext context, Directory directory, ClusteredActorFactory factory, NamedTargets targets) {
+        self = context.self();
         this.directory = directory;
         this.factory = factory;
         this.targets = targets;
-        this.handovers = handovers;
-        this.events = events;
+        handovers = context.handovers();
+        events = context.local();
     }
 
     /** A local actor and the version of the registration under which it runs. */

@@ -7,6 +7,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.OpenJournal;
@@ -45,8 +46,7 @@ public final class Registrar {
     private @Nullable OpenJournal journal;
 
     Registrar(
-            Peer self,
-            Loop loop,
+            TargetContext context,
             Directory directory,
             MembershipView view,
             HomeNodes homes,
@@ -54,8 +54,8 @@ public final class Registrar {
             RegistrationPublisher publisher,
             RegisteredCells cells,
             NamedTargets targets) {
-        this.self = self;
-        this.loop = loop;
+        self = context.self();
+        loop = context.loop();
         this.directory = directory;
         this.view = view;
         this.homes = homes;

@@ -7,23 +7,18 @@ import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.ActorLocator;
 import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.routing.ForwardingBudget;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.actor.host.HostedActor;
-import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,14 +45,10 @@ public final class ShardedActorLocator implements ActorLocator {
     private static final int RETRY_LATER = 3;
     private static final int REDIRECT = 4;
 
-    private final Peer self;
+    private final TargetContext context;
     private final long storageId;
-    private final Loop loop;
-    private final PeerLinks links;
-    private final ForwardingBudget budget;
     private final PeerStorages storages;
     private final OwnerHints hints;
-    private final Addresses addresses;
     private final Function<ShardedName, HostingStrategy> strategies;
     private final ActorLookups<Long> searches;
 
@@ -67,19 +58,13 @@ public final class ShardedActorLocator implements ActorLocator {
             TargetContext context,
             PeerStorages storages,
             OwnerHints hints,
-            Function<ShardedName, HostingStrategy> strategies,
-            Addresses addresses,
-            MessageLimits limits) {
-        self = context.self();
+            Function<ShardedName, HostingStrategy> strategies) {
+        this.context = context;
         this.storageId = storageId;
-        loop = context.loop();
-        links = context.links();
-        budget = context.budget();
         this.storages = storages;
         this.hints = hints;
-        this.addresses = addresses;
         this.strategies = strategies;
-        searches = new ActorLookups<>(loop, addresses, limits, context.handoverNanos(), this::locate);
+        searches = new ActorLookups<>(context, context.handoverNanos(), this::locate);
     }
 
     /** Returns whether any lookup is in progress. Thread-safe. */
@@ -134,14 +119,14 @@ public final class ShardedActorLocator implements ActorLocator {
     private void retryIfSingleton(NamedTarget target) {
         var spec = target.pendingSpec();
         if (spec != null && ShardedName.parse(target.name()).isSingleton()) {
-            loop.schedule(SINGLETON_RETRY_NANOS, () -> target.requestSpawn(spec));
+            context.loop().schedule(SINGLETON_RETRY_NANOS, () -> target.requestSpawn(spec));
         }
     }
 
     private void requestActivation(NamedTarget target, @Nullable EncodedSpec encoded, long owner) {
         var shard = shardOf(target);
         var peer = storages.livePeer(owner);
-        if (peer == null || peer.equals(self)) {
+        if (peer == null || peer.equals(context.self())) {
             hints.remove(shard);
             retry(target, "its owner can't be reached");
             return;
@@ -149,7 +134,7 @@ public final class ShardedActorLocator implements ActorLocator {
         searches.ask(
                 target,
                 owner,
-                links.to(peer),
+                context.links().to(peer),
                 ItemKind.ACTIVATE,
                 out -> {
                     if (encoded == null) {
@@ -224,13 +209,14 @@ public final class ShardedActorLocator implements ActorLocator {
 
     /** Returns whether other nodes may send to the actors of this one's class and shard without locating them. */
     private boolean acceptsByKey(HostedActor cell) {
-        return cell.isKeyed() && !budget.isTight();
+        return cell.isKeyed() && !context.budget().isTight();
     }
 
     /** Activates an actor unless another node owns it. A keyed actor without state is created from {@code spec}, if there is one. */
     public void activateHere(String key, @Nullable ActorSpec<?> spec, Consumer<Outcome> callback) {
-        var encoded =
-                spec == null ? null : EncodedSpec.of(spec.scope(ClusterScope.cluster()), addresses, Integer.MAX_VALUE);
+        var encoded = spec == null
+                ? null
+                : EncodedSpec.of(spec.scope(ClusterScope.cluster()), context.addresses(), Integer.MAX_VALUE);
         activate(new ActivationRequest(key, null, encoded, null, encoded != null), callback);
     }
 

@@ -11,7 +11,6 @@ import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.ShardActors;
 import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.TargetContext;
@@ -41,7 +40,6 @@ public final class ShardedActors implements ShardActors, HostedActors {
     private final NodeAddress self;
     private final ClusteredActorFactory factory;
     private final NamedTargets targets;
-    private final HandoverOrdering handovers;
     private final Function<ShardedName, HostingStrategy> strategies;
     private final StateJournal journal;
     private final ShardIndex<Resident> residents = new ShardIndex<>();
@@ -60,7 +58,6 @@ public final class ShardedActors implements ShardActors, HostedActors {
             TargetContext context,
             ClusteredActorFactory factory,
             NamedTargets targets,
-            HandoverOrdering handovers,
             Function<ShardedName, HostingStrategy> strategies,
             OwnershipSettings settings,
             StateJournal journal) {
@@ -68,7 +65,6 @@ public final class ShardedActors implements ShardActors, HostedActors {
         this.context = context;
         this.factory = factory;
         this.targets = targets;
-        this.handovers = handovers;
         this.strategies = strategies;
         evictions = new ShardEvictions(
                 context.loop(),
@@ -128,7 +124,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
             starting.remove(key);
         }
         // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
-        handovers.started(cell, target);
+        context.handovers().started(cell, target);
         passivated.remove(key);
         var idleTimeout = factory.passivateAfter(encoded);
         if (!idleTimeout.isZero()) {

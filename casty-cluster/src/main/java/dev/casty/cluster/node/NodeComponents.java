@@ -158,9 +158,12 @@ final class NodeComponents {
                 local,
                 loop,
                 links,
+                refs,
+                limits,
                 new OutboundMessages(pending, refs, limits, order, local),
                 replies,
                 barriers,
+                handovers,
                 watches,
                 this::locate,
                 new RecentTargets(loop, settings.takeoverNanos()),
@@ -178,9 +181,6 @@ final class NodeComponents {
                 view,
                 factory,
                 targets,
-                handovers,
-                refs,
-                limits,
                 this::checkScope,
                 random,
                 swim.fanout(),
@@ -197,9 +197,6 @@ final class NodeComponents {
                 view,
                 factory,
                 targets,
-                handovers,
-                refs,
-                limits,
                 random,
                 settings,
                 this::isClosing,
@@ -215,11 +212,10 @@ final class NodeComponents {
 
         // Incoming messages.
         inspection = new InspectionRequests(view, links.requests(), platform.callbacks(), limits);
-        admin = new RequestChannel(view, links.requests(), local.name(), limits, RequestKind.ADMIN, local::answerAdmin);
-        transactions = new RequestChannel(
-                view, links.requests(), local.name(), limits, RequestKind.TRANSACTION, local::answerTransaction);
+        admin = new RequestChannel(view, context, RequestKind.ADMIN, local::answerAdmin);
+        transactions = new RequestChannel(view, context, RequestKind.TRANSACTION, local::answerTransaction);
         var actors = new LocalActorLookup(exports, directory.cells(), sharding.actors(), handovers::queueFor);
-        deadlocks = new DistributedDeadlockDetector(self, loop, links, local, actors);
+        deadlocks = new DistributedDeadlockDetector(context, actors);
         items = new ItemDispatcher(
                 actors,
                 new InboundMessages(self.address(), actors, refs, replies, order),

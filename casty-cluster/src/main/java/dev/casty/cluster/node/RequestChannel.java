@@ -2,7 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.cluster.link.PeerRequests;
 import dev.casty.cluster.link.RequestKind;
-import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.runtime.actor.host.PeerChannel;
 import io.netty.buffer.ByteBuf;
@@ -16,21 +16,17 @@ import java.util.function.Function;
 final class RequestChannel implements PeerChannel {
     private final MembershipView view;
     private final PeerRequests requests;
-    private final String self;
-    private final MessageLimits limits;
+    private final TargetContext context;
     private final RequestKind kind;
 
     RequestChannel(
             MembershipView view,
-            PeerRequests requests,
-            String self,
-            MessageLimits limits,
+            TargetContext context,
             RequestKind kind,
             Function<byte[], CompletableFuture<byte[]>> service) {
         this.view = view;
-        this.requests = requests;
-        this.self = self;
-        this.limits = limits;
+        requests = context.links().requests();
+        this.context = context;
         this.kind = kind;
         requests.serve(
                 kind, request -> service.apply(ByteBufUtil.getBytes(request)).thenApply(this::writerOf));
@@ -40,13 +36,13 @@ final class RequestChannel implements PeerChannel {
     public List<String> others() {
         return view.members().stream()
                 .map(MembershipView::idOf)
-                .filter(each -> !each.equals(self))
+                .filter(each -> !each.equals(context.local().name()))
                 .toList();
     }
 
     @Override
     public int maxBytes() {
-        return limits.maxMessageBytes();
+        return context.limits().maxMessageBytes();
     }
 
     @Override

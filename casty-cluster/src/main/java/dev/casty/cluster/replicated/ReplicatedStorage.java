@@ -87,7 +87,7 @@ public final class ReplicatedStorage implements ShardStorage {
         var transport = context.transport();
         var name = context.self().address().toString();
         limit = new EntryLimit(
-                context.limits(),
+                context.routing().limits(),
                 () -> context.links()
                         .negotiation()
                         .lacking(Capability.FRAGMENTS, context.view().members()),
@@ -128,7 +128,6 @@ public final class ReplicatedStorage implements ShardStorage {
                 context.view(),
                 storages,
                 versions,
-                context.limits(),
                 services.actors(),
                 services.activator());
         network = new ReplicaNetwork(context.links(), limit, storages, embeddedAuthority, eventual, () -> ownership);

@@ -5,11 +5,9 @@ import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
-import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,9 +70,9 @@ public final class ActorLookups<T> implements ActorLocator {
 
     private record Request<T>(PendingLookup<T> lookup, long deadline, Runnable unanswered) {}
 
-    public ActorLookups(Loop loop, Addresses addresses, MessageLimits limits, long timeoutNanos, Strategy strategy) {
-        this.loop = loop;
-        specs = new SpecEncoder(addresses, limits.maxMessageBytes());
+    public ActorLookups(TargetContext context, long timeoutNanos, Strategy strategy) {
+        loop = context.loop();
+        specs = new SpecEncoder(context.addresses(), context.limits().maxMessageBytes());
         this.timeoutNanos = timeoutNanos;
         this.strategy = strategy;
     }

@@ -10,14 +10,11 @@ import static dev.casty.cluster.wire.Primitives.writeVarint;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.LocalActorLookup;
-import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.CycleKind;
 import dev.casty.runtime.actor.host.HostedActor;
-import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.WaitPath;
@@ -51,10 +48,7 @@ public final class DistributedDeadlockDetector {
     /** Marks the number of a probe for {@link CycleKind#LONG_WAITS}. Nodes that don't know it pass it on unchanged. */
     private static final long LONG_WAITS = 1L << 48;
 
-    private final Peer self;
-    private final Loop loop;
-    private final PeerLinks links;
-    private final HostedSystem local;
+    private final TargetContext context;
     private final LocalActorLookup actors;
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
     /** The waits for other nodes that the last check has found. */
@@ -74,12 +68,8 @@ public final class DistributedDeadlockDetector {
         }
     }
 
-    public DistributedDeadlockDetector(
-            Peer self, Loop loop, PeerLinks links, HostedSystem local, LocalActorLookup actors) {
-        this.self = self;
-        this.loop = loop;
-        this.links = links;
-        this.local = local;
+    public DistributedDeadlockDetector(TargetContext context, LocalActorLookup actors) {
+        this.context = context;
         this.actors = actors;
     }
 
@@ -142,7 +132,7 @@ public final class DistributedDeadlockDetector {
     /** Schedules periodic checks, which go on for as long as an actor waits for another node. Thread-safe. */
     public void checkSoon() {
         if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
-            loop.schedule(INTERVAL_NANOS, this::check);
+            context.loop().schedule(INTERVAL_NANOS, this::check);
         }
     }
 
@@ -150,7 +140,7 @@ public final class DistributedDeadlockDetector {
         // Before the scan, so that a wait that starts now is either found or schedules the next check.
         isCheckScheduled.set(false);
         var found = new HashMap<WaitEdge, Origin>();
-        for (var wait : local.messageWaits()) {
+        for (var wait : context.local().messageWaits()) {
             if (wait.isPending() && !(wait.receiver() instanceof HostedActor)) {
                 var known = origins.get(wait);
                 var origin =
@@ -170,7 +160,7 @@ public final class DistributedDeadlockDetector {
 
     private void startProbe(long number, MessageWait wait, long firstHash) {
         var text = " " + wait.describe(wait.receiver()) + ".";
-        var probe = new Probe(self, number, 1, firstHash, 0, text);
+        var probe = new Probe(context.self(), number, 1, firstHash, 0, text);
         if (probe.kind().includes(wait)) {
             forward(probe, wait.receiver());
         }
@@ -178,7 +168,7 @@ public final class DistributedDeadlockDetector {
 
     private void send(Peer peer, ActorAddress to, Probe probe) {
         if (probe.steps() < MAX_STEPS && probe.text().length() < MAX_TEXT_BYTES / 3) {
-            links.to(peer).send(out -> {
+            context.links().to(peer).send(out -> {
                 probe.write(out.writeByte(ItemKind.PROBE));
                 to.write(out);
             });
@@ -216,7 +206,7 @@ public final class DistributedDeadlockDetector {
             }
             probe = probe.pass(waits.get(at), blocker);
         }
-        var origin = probe.origin().equals(self) ? origins.get(last) : null;
+        var origin = probe.origin().equals(context.self()) ? origins.get(last) : null;
         if (origin != null && origin.number() == (probe.number() & ~LONG_WAITS)) {
             onCycle(probe, last);
         } else {

@@ -44,12 +44,12 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private final Map<Long, PendingQuery> queries = new HashMap<>();
     private long lastRequestId;
 
-    ScopeConflictCheck(LocalScopeLookup localStates, PeerLinks links, MembershipView view, Loop loop, Peer self) {
+    ScopeConflictCheck(LocalScopeLookup localStates, ShardContext context) {
         this.localStates = localStates;
-        this.links = links;
-        this.view = view;
-        this.loop = loop;
-        this.self = self;
+        links = context.links();
+        view = context.view();
+        loop = context.loop();
+        self = context.self();
         links.requests().serve(RequestKind.OTHER_SCOPE, this::onRequest);
     }
 

@@ -2,24 +2,20 @@ package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.routing.ClusteredActorFactory;
-import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.spi.Addresses;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * The components of a node on which its sharded actors depend.
  *
- * @param addresses the codec of refs in messages
  * @param closing whether the node is closing
  */
 public record ShardContext(
@@ -28,9 +24,6 @@ public record ShardContext(
         MembershipView view,
         ClusteredActorFactory factory,
         NamedTargets targets,
-        HandoverOrdering handovers,
-        Addresses addresses,
-        MessageLimits limits,
         RandomGenerator random,
         OwnershipSettings settings,
         BooleanSupplier closing,

@@ -76,28 +76,20 @@ public final class ShardServices implements ResidentSpecs {
         var self = context.self();
         var loop = context.loop();
         var local = routing.local();
-        var limits = context.limits();
+        var limits = routing.limits();
         storages = new PeerStorages(self, context.view());
         var wakeUps = new PendingWakeUps(this::strategyOf, storages::isActive, local::isWakeUpPostponed, loop);
         waker = new ShardWaker(local, polled, storage::actorKeyOf, wakeUps, loop);
         this.actorJournal = actorJournal.apply(this);
         actors = new ShardedActors(
-                routing,
-                context.factory(),
-                context.targets(),
-                context.handovers(),
-                this::strategyOf,
-                context.settings(),
-                this.actorJournal);
-        scopeCheck = new ScopeConflictCheck(
-                new LocalScopeLookup(this.actorJournal, privateJournal), context.links(), context.view(), loop, self);
+                routing, context.factory(), context.targets(), this::strategyOf, context.settings(), this.actorJournal);
+        scopeCheck = new ScopeConflictCheck(new LocalScopeLookup(this.actorJournal, privateJournal), context);
         activator = new ShardActivator(actors, this::checkCreation, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
         coordinated = new CoordinatedHosting(self.address(), activator, hints, local, storage::unavailableReason);
         singletons = new SingletonMonitor(loop, coordinated, storage::findSingletonShards, context.closing());
         network = new ShardNetwork(context, storage, storages, coordinated, singletons);
-        locator = new ShardedActorLocator(
-                storageId, routing, storages, hints, this::strategyOf, context.addresses(), limits);
+        locator = new ShardedActorLocator(storageId, routing, storages, hints, this::strategyOf);
     }
 
     // ---- ownership

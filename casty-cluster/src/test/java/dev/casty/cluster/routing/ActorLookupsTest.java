@@ -3,7 +3,6 @@ package dev.casty.cluster.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.Primitives;
@@ -20,7 +19,7 @@ class ActorLookupsTest {
     private final LinkedNode there = here.another();
     private final NamedTarget target = TestTargets.named("cart", here, this::locate, 0);
     private final ActorLookups<String> searches = new ActorLookups<>(
-            here.transport().loop(), null, new MessageLimits(1000), 10 * SECOND, (wanted, spec, encoded) -> ask());
+            TestTargets.context(here, this::locate, SECOND), 10 * SECOND, (wanted, spec, encoded) -> ask());
     private final List<Long> questions = new ArrayList<>();
     private int unanswered;
 

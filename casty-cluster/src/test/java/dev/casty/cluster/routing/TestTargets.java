@@ -1,5 +1,6 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.simulated.LinkedNode;
 
@@ -20,8 +21,11 @@ final class TestTargets {
                 loop,
                 node.links(),
                 null,
+                new MessageLimits(1000),
+                null,
                 null,
                 new RemoteBarriers(),
+                null,
                 null,
                 locator,
                 null,

@@ -9,7 +9,6 @@ import dev.casty.cluster.hosting.ShardedActors;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.replicated.eventual.VersionMessages.Sender;
 import dev.casty.cluster.replicated.eventual.VersionStore.LocalReplica;
 import dev.casty.cluster.replicated.journal.StateReplication;
@@ -68,7 +67,6 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
             MembershipView view,
             PeerStorages storages,
             VersionStore store,
-            MessageLimits limits,
             ShardedActors actors,
             ShardActivator activator) {
         this.self = self;
@@ -78,7 +76,7 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
         this.store = store;
         this.actors = actors;
         this.activator = activator;
-        messages = new VersionMessages(context.links(), limits, this);
+        messages = new VersionMessages(context.links(), context.limits(), this);
         distributor = new VersionDistributor(context.self(), self, storages, view, messages, this::rebalance);
         collector = new VersionCollector(loop);
         merger = new VersionMerger(store, actors, distributor, loop, context.local(), this::activate);
