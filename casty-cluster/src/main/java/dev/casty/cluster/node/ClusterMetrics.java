@@ -2,6 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.replicated.ReplicatedStorage;
+import dev.casty.cluster.replicated.coordination.FounderStatus;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
@@ -44,7 +45,7 @@ final class ClusterMetrics {
 
     private ClusterMetrics() {}
 
-    static List<Figure> of(NodeComponents wiring) {
+    static List<Figure> of(NodeComponents wiring, FounderStatus founders) {
         var figures = new ArrayList<Figure>();
         figures.add(MEMBERS.of(wiring.view.members().size()));
         figures.add(LINKS.of(wiring.links.all().stream()
@@ -59,12 +60,11 @@ final class ClusterMetrics {
         figures.add(SENT.of(counters.bytesOut()));
         var owners = wiring.sharding.owners();
         if (owners != null) {
-            var replicas = ReplicatedStorage.of(wiring.sharding);
-            replicas.filter(ReplicatedStorage::hasFounders)
-                    .ifPresent(each ->
-                            figures.add(FOUNDERS.of(each.role().founders().liveCount())));
+            if (wiring.mode.hasFounders()) {
+                figures.add(FOUNDERS.of(founders.liveCount()));
+            }
             figures.add(OWNED.of(owners.ownedShardCount()));
-            var quorums = replicas.flatMap(ReplicatedStorage::ownership);
+            var quorums = ReplicatedStorage.of(wiring.sharding).flatMap(ReplicatedStorage::ownership);
             figures.add(MISSING.of(quorums.map(QuorumOwnership::missingReplicas).orElse(0.0)));
             quorums.map(QuorumOwnership::progress).orElse(Map.of()).forEach((node, progress) -> {
                 figures.add(CHANGES.of("replica", node, progress.writes()));

@@ -5,7 +5,7 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.ReplicatedStorage;
-import dev.casty.cluster.replicated.coordination.CoordinationRole;
+import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.replicated.coordination.FounderStatus;
 import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,16 +41,12 @@ public final class ClusterNode {
     private final Loop loop;
     private final HostedSystem local;
     private final GracefulLeave leave;
-    private final CoordinationRole role;
 
     ClusterNode(NodeComponents wiring) {
         this.wiring = wiring;
         loop = wiring.loop;
         local = wiring.local;
         leave = new GracefulLeave(wiring);
-        role = ReplicatedStorage.of(wiring.sharding)
-                .map(ReplicatedStorage::role)
-                .orElseGet(CoordinationRole::new);
     }
 
     GracefulLeave leave() {
@@ -143,7 +140,7 @@ public final class ClusterNode {
 
     /** Returns the metrics of the local actors and of the cluster. */
     List<Figure> figures() {
-        return Stream.concat(local.figures().stream(), ClusterMetrics.of(wiring).stream())
+        return Stream.concat(local.figures().stream(), ClusterMetrics.of(wiring, founders()).stream())
                 .toList();
     }
 
@@ -166,7 +163,11 @@ public final class ClusterNode {
 
     /** Returns the founders as this node last saw them. */
     FounderStatus founders() {
-        return role.founders();
+        return replacer().map(FounderReplacer::status).orElse(FounderStatus.UNKNOWN);
+    }
+
+    private Optional<FounderReplacer> replacer() {
+        return ReplicatedStorage.of(wiring.sharding).flatMap(ReplicatedStorage::replacer);
     }
 
     /** Returns the storage of a node whose mode has founders. */
@@ -174,14 +175,12 @@ public final class ClusterNode {
         return ReplicatedStorage.of(wiring.sharding).orElseThrow();
     }
 
-    /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
-    boolean replaceFounders() {
-        return awaitResult(REPLACE_TIMEOUT_NANOS, false, role::replaceFounders);
-    }
-
-    /** Like {@link #replaceFounders()}, and also changes the number of founders. */
-    boolean replaceFounders(int number) {
-        return awaitResult(REPLACE_TIMEOUT_NANOS, false, done -> role.replaceFounders(number, done));
+    /** Runs a replacement of founders. Blocks until all founders are alive, or the replacement has failed. */
+    boolean replaceFounders(BiConsumer<FounderReplacer, Consumer<Boolean>> replacement) {
+        return awaitResult(
+                REPLACE_TIMEOUT_NANOS,
+                false,
+                done -> replacer().ifPresentOrElse(each -> replacement.accept(each, done), () -> done.accept(false)));
     }
 
     /** Like {@link #await}, for a task with a result. */

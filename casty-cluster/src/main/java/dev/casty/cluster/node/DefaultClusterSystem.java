@@ -12,6 +12,7 @@ import dev.casty.cluster.IncompleteHandoverException;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.inspect.Inspector;
@@ -255,7 +256,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public boolean replaceFounders() {
-        return node.replaceFounders();
+        return node.replaceFounders(FounderReplacer::replaceAbsent);
     }
 
     @Override
@@ -264,7 +265,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             throw new IllegalArgumentException("the number of founders must be between 1 and "
                     + ClusterConfig.MAX_FOUNDERS + ", but was " + number);
         }
-        return node.replaceFounders(number);
+        return node.replaceFounders((replacer, done) -> replacer.replaceAbsent(number, done));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.casty.cluster.replicated;
 
-import dev.casty.cluster.replicated.coordination.CoordinationRole;
+import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.replicated.coordination.RemainingFounders;
 import dev.casty.cluster.replicated.eventual.EventualReplication;
 import dev.casty.cluster.replicated.quorum.ReplicaStore;
@@ -8,13 +8,14 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.sharding.StorageHandover;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Passes on a leaving node's founder seat and its replicas of {@code ONE} actors. Confined to the event loop. */
-record ReplicaHandover(CoordinationRole role, ReplicaStore store, EventualReplication eventual)
+record ReplicaHandover(Supplier<Optional<FounderReplacer>> replacer, ReplicaStore store, EventualReplication eventual)
         implements StorageHandover {
     @Override
     public void handOverSeat(Runnable onDone) {
-        role.handOverSeat(onDone);
+        replacer.get().ifPresentOrElse(each -> each.handOverSeat(onDone), onDone);
     }
 
     @Override
@@ -24,12 +25,15 @@ record ReplicaHandover(CoordinationRole role, ReplicaStore store, EventualReplic
 
     @Override
     public Optional<String> neededVote() {
-        return role.remainingFounders().flatMap(RemainingFounders::neededVote);
+        return replacer.get().map(FounderReplacer::remaining).flatMap(RemainingFounders::neededVote);
     }
 
     @Override
     public Optional<String> irreplaceableVote() {
-        return role.remainingFounders().filter(each -> !each.canFormMajority()).flatMap(RemainingFounders::neededVote);
+        return replacer.get()
+                .map(FounderReplacer::remaining)
+                .filter(each -> !each.canFormMajority())
+                .flatMap(RemainingFounders::neededVote);
     }
 
     @Override

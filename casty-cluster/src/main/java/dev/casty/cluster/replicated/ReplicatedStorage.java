@@ -10,7 +10,6 @@ import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
-import dev.casty.cluster.replicated.coordination.CoordinationRole;
 import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
 import dev.casty.cluster.replicated.coordination.ExternalAuthority;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
@@ -66,12 +65,12 @@ public final class ReplicatedStorage implements ShardStorage {
 
     private final StaleJournalCheck.CoordinationStore coordination;
     private final StaleJournalCheck staleCheck;
-    private final CoordinationRole role = new CoordinationRole();
     private final QuorumReplication quorums;
     private final EventualReplication eventual;
     private final ReplicaNetwork network;
     private final KeyQueries keyQueries;
     private volatile @Nullable QuorumOwnership ownership;
+    private volatile @Nullable FounderReplacer replacer;
 
     /**
      * Creates the components. Blocks while it recovers their state from the journal.
@@ -200,7 +199,7 @@ public final class ReplicatedStorage implements ShardStorage {
             registers.adopt(VoterConfig.of(agreed));
             owners.shards().roster().bootstrapped(agreed);
         });
-        var replacer = new FounderReplacer(
+        var created = new FounderReplacer(
                 services.storageId(),
                 founders,
                 embeddedAuthority,
@@ -209,9 +208,10 @@ public final class ReplicatedStorage implements ShardStorage {
                 owners::refreshRoster,
                 context.loop(),
                 settings.replaceAfterNanos());
-        var readiness = new StartupReadiness(owners, replacer::isNextCandidate, replacer::hasMajority);
+        var readiness = new StartupReadiness(owners, created::isNextCandidate, created::hasMajority);
         context.loop().execute(() -> {
-            role.startReplacer(replacer);
+            replacer = created;
+            created.start();
             embeddedAuthority.whenVotersLearned(readiness::update);
             services.startReadinessCheck(readiness);
         });
@@ -220,7 +220,7 @@ public final class ReplicatedStorage implements ShardStorage {
     @Override
     public void stop() {
         coordination.stop();
-        role.stop();
+        replacer().ifPresent(FounderReplacer::stop);
     }
 
     // ---- states
@@ -324,11 +324,12 @@ public final class ReplicatedStorage implements ShardStorage {
 
     @Override
     public StorageHandover handover() {
-        return new ReplicaHandover(role, replicaStore, eventual);
+        return new ReplicaHandover(this::replacer, replicaStore, eventual);
     }
 
-    public CoordinationRole role() {
-        return role;
+    /** Returns the replacement of founders, which exists only once they are known. Thread-safe. */
+    public Optional<FounderReplacer> replacer() {
+        return Optional.ofNullable(replacer);
     }
 
     /** Returns the replicas' side of shard ownership, once there is a coordination store. */

@@ -72,14 +72,14 @@ public final class FounderReplacer {
         intervalNanos = Math.min(MAX_INTERVAL_NANOS, replaceAfterNanos / CHECKS_PER_TIMEOUT);
     }
 
-    void start() {
+    public void start() {
         if (!stopped) {
             check();
             loop.schedule(intervalNanos, this::start);
         }
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 
@@ -194,11 +194,12 @@ public final class FounderReplacer {
     }
 
     /** Returns the founders at the last check. Thread-safe. */
-    FounderStatus status() {
+    public FounderStatus status() {
         return status;
     }
 
-    RemainingFounders remaining() {
+    /** Returns the founders' prospects if this node left now. */
+    public RemainingFounders remaining() {
         var voters = authority.voters();
         var nodes = new HashSet<>(storages.remainingIds(onRoster));
         nodes.removeIf(each -> !storages.hasJournal(each));
@@ -246,7 +247,7 @@ public final class FounderReplacer {
     }
 
     /** Ends this node's periodic repairs, and starts its {@link SeatHandover}. */
-    void handOverSeat(Runnable onDone) {
+    public void handOverSeat(Runnable onDone) {
         leaving = true;
         new SeatHandover(self, this, authority, storages, onDone).attempt();
     }
@@ -266,12 +267,12 @@ public final class FounderReplacer {
     }
 
     /** Replaces all founders that are down, however briefly, and reports whether all founders are then alive. */
-    void replaceAbsent(Consumer<Boolean> done) {
+    public void replaceAbsent(Consumer<Boolean> done) {
         replace(each -> !isLive(each), 0, done);
     }
 
     /** Like {@link #replaceAbsent(Consumer)}, and also changes the number of founders. */
-    void replaceAbsent(int number, Consumer<Boolean> done) {
+    public void replaceAbsent(int number, Consumer<Boolean> done) {
         requestedSeats = number;
         replaceAbsent(succeeded -> {
             requestedSeats = 0;

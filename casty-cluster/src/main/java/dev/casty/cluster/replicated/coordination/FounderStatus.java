@@ -9,7 +9,7 @@ import java.util.List;
  */
 public record FounderStatus(List<String> all, List<String> absent) {
     /** The status before the founders have met. */
-    static final FounderStatus UNKNOWN = new FounderStatus(List.of(), List.of());
+    public static final FounderStatus UNKNOWN = new FounderStatus(List.of(), List.of());
 
     public int liveCount() {
         return all.size() - absent.size();
