@@ -132,18 +132,18 @@ public final class CoordinatedHosting implements HostingStrategy {
     /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. Thread-safe. */
     public long epoch(Shard shard) {
         var current = owners;
-        return current == null ? 0 : current.epoch(shard);
+        return current == null ? 0 : current.table().epoch(shard);
     }
 
     /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. Thread-safe. */
     public @Nullable ShardPrimary primary(Shard shard) {
         var current = owners;
-        return current == null ? null : current.primary(shard);
+        return current == null ? null : current.table().primary(shard);
     }
 
     @Override
     public @Nullable Object ownership(String key, Shard shard) {
         var current = owners;
-        return current == null ? null : current.ownershipToken(shard);
+        return current == null ? null : current.table().ownershipToken(shard);
     }
 }

@@ -63,14 +63,14 @@ final class ClusterMetrics {
             if (wiring.mode.hasFounders()) {
                 figures.add(FOUNDERS.of(founders.liveCount()));
             }
-            figures.add(OWNED.of(owners.ownedShardCount()));
+            figures.add(OWNED.of(owners.table().all().size()));
             var quorums = ReplicatedStorage.of(wiring.sharding).flatMap(ReplicatedStorage::ownership);
             figures.add(MISSING.of(quorums.map(QuorumOwnership::missingReplicas).orElse(0.0)));
             quorums.map(QuorumOwnership::progress).orElse(Map.of()).forEach((node, progress) -> {
                 figures.add(CHANGES.of("replica", node, progress.writes()));
                 figures.add(LAG.of("replica", node, progress.lag()));
             });
-            figures.add(LEASE.of(owners.leaseNanosLeft() / NANOS_PER_SECOND));
+            figures.add(LEASE.of(owners.lease().nanosLeft() / NANOS_PER_SECOND));
         }
         return figures;
     }

@@ -147,7 +147,7 @@ public final class ClusterNode {
     /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
     long nanosWithoutLease() {
         var owners = wiring.sharding.owners();
-        return owners == null ? 0 : owners.nanosSinceLeaseExpiry();
+        return owners == null ? 0 : owners.lease().nanosSinceExpiry();
     }
 
     /** Returns whether this node has just started and is about to take part in shard ownership. */
@@ -260,7 +260,7 @@ public final class ClusterNode {
     /** Returns how many nodes the shards are distributed over, as far as this node knows. */
     public int rosterSize() {
         var owners = wiring.sharding.owners();
-        return owners == null ? 0 : owners.rosterSize();
+        return owners == null ? 0 : owners.roster().roster().stores().size();
     }
 
     /** Returns how many founders this node considers alive. */

@@ -139,7 +139,7 @@ final class NodeHealth {
     private Optional<Reason> missingMajority() {
         var owners = node.wiring().sharding.owners();
         boolean isMissing = owners != null
-                && !owners.hasHeldLease()
+                && !owners.lease().wasHeld()
                 && node.mode().hasFounders()
                 && leavingSince == null
                 && node.local().nanoTime() - startNanos > node.wiring().settings.takeoverNanos();

@@ -105,7 +105,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
         return new ClusterReport(
                 wiring.self.address().toString(),
                 members(),
-                Duration.ofNanos(owners == null ? 0 : owners.nanosSinceLeaseExpiry()),
+                Duration.ofNanos(owners == null ? 0 : owners.lease().nanosSinceExpiry()),
                 owned.actors(),
                 owned.copies(),
                 owned.missing().entrySet().stream()

@@ -81,7 +81,7 @@ final class NodeShards implements ShardedStates {
         var owners = sharding.owners();
         Object ownership = null;
         if (shard.consistency() != Consistency.ONE) {
-            ownership = owners == null ? null : owners.ownershipToken(shard);
+            ownership = owners == null ? null : owners.table().ownershipToken(shard);
         } else if (strategyOf(shard).isLocal(shard)) {
             ownership = loop.nanoTime() / UNCOORDINATED_NANOS;
         }
@@ -185,7 +185,7 @@ final class NodeShards implements ShardedStates {
     @Override
     public @Nullable Duration lease() {
         var owners = sharding.owners();
-        return owners == null ? null : Duration.ofNanos(owners.leaseNanosLeft());
+        return owners == null ? null : Duration.ofNanos(owners.lease().nanosLeft());
     }
 
     @Override

@@ -106,7 +106,7 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
     @Override
     public boolean isListed() {
         var owners = wiring.sharding.owners();
-        return owners != null && owners.isOnRoster(wiring.self.uid());
+        return owners != null && owners.roster().contains(wiring.self.uid());
     }
 
     @Override

@@ -18,7 +18,7 @@ public record NextOwnerPolicy(long self, RosterTracker roster, StoreNetwork netw
         var placement = roster.placementOf(shard);
         var holders = shard.isShared() ? List.<Long>of() : assignment.authoritativeReplicas();
         placement.stream().filter(holders::contains).forEach(candidates::add);
-        holders.stream().filter(each -> roster.roster().stores().contains(each)).forEach(candidates::add);
+        holders.stream().filter(roster::contains).forEach(candidates::add);
         candidates.addAll(placement);
         candidates.addAll(holders);
         candidates.add(self);

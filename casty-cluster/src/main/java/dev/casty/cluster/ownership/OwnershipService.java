@@ -3,12 +3,10 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.cluster.shard.ShardPrimary;
 import dev.casty.cluster.transport.Loop;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,6 +111,18 @@ public final class OwnershipService {
         return owned;
     }
 
+    public OwnedShardTable table() {
+        return owned.table();
+    }
+
+    public LocalLease lease() {
+        return lease;
+    }
+
+    public RosterTracker roster() {
+        return roster;
+    }
+
     /**
      * Hands over all shards and states, gives up the lease and stops. Call once.
      *
@@ -150,16 +160,6 @@ public final class OwnershipService {
         owned.stop();
     }
 
-    /** Returns the time since the lease expired, or 0 if it is valid or was never held. Thread-safe. */
-    public long nanosSinceLeaseExpiry() {
-        return lease.nanosSinceExpiry();
-    }
-
-    /** Returns whether this process has ever held its lease. Thread-safe. */
-    public boolean hasHeldLease() {
-        return lease.wasHeld();
-    }
-
     /** Returns why some actors don't answer on this node, although it may hold its lease. Thread-safe. */
     public List<ServiceGap> serviceGaps() {
         return Stream.concat(unreachable.gap().stream(), owned.unavailable().gap().stream())
@@ -179,25 +179,6 @@ public final class OwnershipService {
     /** Returns the most recent moves of shards to and from this node, oldest first. */
     public List<LoggedChange> moves() {
         return owned.log().moves();
-    }
-
-    /** Returns whether a store is on the roster. A store that is leaving is not. */
-    public boolean isOnRoster(long other) {
-        return roster.roster().stores().contains(other);
-    }
-
-    /** Reads the roster again, and reports whether that has succeeded. Also works after leaving. */
-    public void refreshRoster(Consumer<Boolean> callback) {
-        roster.tryRefresh(callback);
-    }
-
-    /** Returns whether this node's store is still waiting to be added to the roster. */
-    public boolean isJoiningRoster() {
-        return roster.needsAdding();
-    }
-
-    public int rosterSize() {
-        return roster.roster().stores().size();
     }
 
     // ---- owner lookup
@@ -246,31 +227,5 @@ public final class OwnershipService {
         if (roster.watches(other)) {
             monitor.revokeCurrentIfExpired(other);
         }
-    }
-
-    // ---- owned shards: any thread
-
-    /** See {@link OwnedShardTable#ownershipToken}. */
-    public @Nullable Object ownershipToken(Shard shard) {
-        return owned.table().ownershipToken(shard);
-    }
-
-    /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
-    public long epoch(Shard shard) {
-        return owned.table().epoch(shard);
-    }
-
-    /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
-    public @Nullable ShardPrimary primary(Shard shard) {
-        return owned.table().primary(shard);
-    }
-
-    public int ownedShardCount() {
-        return owned.table().all().size();
-    }
-
-    /** Returns the time until the lease expires unless it is renewed. */
-    public long leaseNanosLeft() {
-        return lease.nanosLeft();
     }
 }

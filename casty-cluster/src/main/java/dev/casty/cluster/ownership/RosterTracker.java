@@ -102,6 +102,11 @@ public final class RosterTracker {
         return roster;
     }
 
+    /** Returns whether a store is on the roster. A store that is leaving is not. */
+    public boolean contains(long store) {
+        return roster.stores().contains(store);
+    }
+
     /**
      * Returns the stores that should hold a shard, with the preferred owner first. For a shard in a shared journal,
      * returns all stores in order of preference.
@@ -216,8 +221,8 @@ public final class RosterTracker {
         tryRefresh(succeeded -> callback.run());
     }
 
-    /** Reads the roster again, and reports whether that has succeeded. */
-    void tryRefresh(Consumer<Boolean> callback) {
+    /** Reads the roster again, and reports whether that has succeeded. Also works after leaving. */
+    public void tryRefresh(Consumer<Boolean> callback) {
         waiting.add(callback);
         if (!busy) {
             reread();
@@ -298,7 +303,7 @@ public final class RosterTracker {
     }
 
     /** Returns whether this node should be on the roster but is not yet. */
-    boolean needsAdding() {
+    public boolean needsAdding() {
         return !leaving && !hold.isHeld() && !roster.stores().contains(self);
     }
 

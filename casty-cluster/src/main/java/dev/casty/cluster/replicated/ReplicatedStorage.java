@@ -197,15 +197,14 @@ public final class ReplicatedStorage implements ShardStorage {
         startOwning(owners);
         embeddedAuthority.bootstrap(founders, agreed -> {
             registers.adopt(VoterConfig.of(agreed));
-            owners.shards().roster().bootstrapped(agreed);
+            owners.roster().bootstrapped(agreed);
         });
         var created = new FounderReplacer(
                 services.storageId(),
                 founders,
                 embeddedAuthority,
                 services.storages(),
-                owners::isOnRoster,
-                owners::refreshRoster,
+                owners.roster(),
                 context.loop(),
                 settings.replaceAfterNanos());
         var readiness = new StartupReadiness(owners, created::isNextCandidate, created::hasMajority);

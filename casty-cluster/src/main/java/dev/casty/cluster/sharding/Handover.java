@@ -96,6 +96,6 @@ public final class Handover {
     }
 
     private int remainingNodes() {
-        return services.storages().remainingIds(owners::isOnRoster).size();
+        return services.storages().remainingIds(owners.roster()::contains).size();
     }
 }

@@ -150,7 +150,7 @@ public final class ShardNetwork implements StoreNetwork {
     /** Tells a peer about this node's storage and program. */
     public void announce(Peer peer) {
         var owners = coordinated.owners();
-        boolean isNew = owners != null && owners.isJoiningRoster();
+        boolean isNew = owners != null && owners.roster().needsAdding();
         var announcement = storage.peers().announcement(isNew);
         links.negotiation().introduce(links.to(peer), (out, pseudoClasses) -> {
             announcement.write(out);

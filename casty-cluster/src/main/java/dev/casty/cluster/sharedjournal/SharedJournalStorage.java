@@ -62,13 +62,13 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
                 states::generation, loop, context.settings().leaseNanos());
         var ownership = services.ownershipContext(new RegisterClient(authority, loop, generations));
         owners = services.createOwners(new FencedOwnership(ownership, states, generations, services::forgetLocations));
-        view.setOwnedRanges(owners.shards().table()::ranges);
+        view.setOwnedRanges(owners.table()::ranges);
     }
 
     private StateJournal newActorJournal(ShardServices actors) {
         return new SharedStateJournal(
                 states,
-                shard -> owners.ownershipToken(shard),
+                shard -> owners.table().ownershipToken(shard),
                 actors,
                 context.closing(),
                 actors::onDeletion,

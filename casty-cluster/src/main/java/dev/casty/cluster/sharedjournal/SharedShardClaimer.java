@@ -65,7 +65,7 @@ final class SharedShardClaimer {
 
     /** Called periodically to start or continue a round. */
     void check(ShardFinder finder) {
-        if (!roster.roster().stores().contains(self) || awaitsNewcomers()) {
+        if (!roster.contains(self) || awaitsNewcomers()) {
             return;
         }
         var present = new HashSet<>(roster.roster().stores());

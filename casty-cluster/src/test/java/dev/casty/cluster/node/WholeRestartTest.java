@@ -78,7 +78,8 @@ class WholeRestartTest {
 
     private static void awaitLease(DefaultClusterSystem... founders) {
         for (var each : founders) {
-            await().atMost(JOIN_TIMEOUT).until(each.node().wiring().sharding.owners()::hasHeldLease);
+            await().atMost(JOIN_TIMEOUT)
+                    .until(each.node().wiring().sharding.owners().lease()::wasHeld);
         }
     }
 

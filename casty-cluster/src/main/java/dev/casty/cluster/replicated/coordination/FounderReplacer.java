@@ -2,6 +2,7 @@ package dev.casty.cluster.replicated.coordination;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.ownership.RosterTracker;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.Loop;
@@ -32,8 +33,7 @@ public final class FounderReplacer {
     private final List<NodeAddress> configuredFounders;
     private final EmbeddedAuthority authority;
     private final PeerStorages storages;
-    private final LongPredicate onRoster;
-    private final Consumer<Consumer<Boolean>> refreshRoster;
+    private final RosterTracker roster;
     private final Loop loop;
     private final long intervalNanos;
     private final FounderAbsences absences;
@@ -49,24 +49,20 @@ public final class FounderReplacer {
      * Creates the monitor of one node.
      *
      * @param configuredFounders the configured founders, which are preferred for a vacant seat
-     * @param onRoster whether a storage ID is on the roster, which a node leaves at the start of its shutdown
-     * @param refreshRoster reads the roster again, and reports whether that has succeeded
      */
     public FounderReplacer(
             long self,
             List<NodeAddress> configuredFounders,
             EmbeddedAuthority authority,
             PeerStorages storages,
-            LongPredicate onRoster,
-            Consumer<Consumer<Boolean>> refreshRoster,
+            RosterTracker roster,
             Loop loop,
             long replaceAfterNanos) {
         this.self = self;
         this.configuredFounders = configuredFounders;
         this.authority = authority;
         this.storages = storages;
-        this.onRoster = onRoster;
-        this.refreshRoster = refreshRoster;
+        this.roster = roster;
         this.loop = loop;
         absences = new FounderAbsences(self, configuredFounders, storages, replaceAfterNanos);
         intervalNanos = Math.min(MAX_INTERVAL_NANOS, replaceAfterNanos / CHECKS_PER_TIMEOUT);
@@ -125,7 +121,7 @@ public final class FounderReplacer {
         if (candidate == null) {
             // Completes a shrink that was interrupted before its last step.
             var fewer =
-                    ShrinkPolicy.next(voters, each -> isLive(each) || onRoster.test(each), Comparator.naturalOrder());
+                    ShrinkPolicy.next(voters, each -> isLive(each) || roster.contains(each), Comparator.naturalOrder());
             return fewer.majority() < voters.majority() ? fewer : voters;
         }
         if (founders == voters.targetSize()) {
@@ -180,7 +176,7 @@ public final class FounderReplacer {
             var next = plan.apply(current);
             return hasMajority(next) && storages.allSupportReconfiguration() ? next : current;
         };
-        reconfiguration.reconfigure(refreshRoster, change, succeeded -> {
+        reconfiguration.reconfigure(roster::tryRefresh, change, succeeded -> {
             if (succeeded && !authority.voters().equals(before)) {
                 LOG.info("The founders have changed: they are now {}", names(authority.voters()));
                 authority.broadcastVoters();
@@ -201,7 +197,7 @@ public final class FounderReplacer {
     /** Returns the founders' prospects if this node left now. */
     public RemainingFounders remaining() {
         var voters = authority.voters();
-        var nodes = new HashSet<>(storages.remainingIds(onRoster));
+        var nodes = new HashSet<>(storages.remainingIds(roster::contains));
         nodes.removeIf(each -> !storages.hasJournal(each));
         return new RemainingFounders(self, voters, names(voters), nodes, storages.allSupportReconfiguration());
     }
@@ -212,7 +208,7 @@ public final class FounderReplacer {
 
     /** Returns whether a node is alive and not leaving. */
     boolean stays(long storageId) {
-        return isLive(storageId) && onRoster.test(storageId);
+        return isLive(storageId) && roster.contains(storageId);
     }
 
     boolean hasCandidate(VoterConfig voters) {
@@ -236,7 +232,7 @@ public final class FounderReplacer {
             eligible.add(self);
         }
         return eligible.stream()
-                .filter(each -> onRoster.test(each) && !voters.voters().contains(each))
+                .filter(each -> roster.contains(each) && !voters.voters().contains(each))
                 .min(Comparator.comparing((Long each) -> !isConfigured(each)).thenComparing(Comparator.naturalOrder()))
                 .orElse(null);
     }
@@ -259,7 +255,7 @@ public final class FounderReplacer {
                 return;
             }
             if (hasMajority()) {
-                refreshRoster.accept(succeeded -> task.run());
+                roster.tryRefresh(succeeded -> task.run());
             } else {
                 task.run();
             }
