@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 final class OwnershipAdmission {
     private static final int LEASES_UNTIL_STRAY = 3;
 
-    private final long self;
+    private final OwnershipContext context;
     private final StoreNetwork network;
     private final Loop loop;
     private final long strayAfterNanos;
@@ -27,7 +27,7 @@ final class OwnershipAdmission {
     private volatile boolean needsRestart;
 
     OwnershipAdmission(OwnershipContext context, RunningPeers peers, boolean sharesJournal) {
-        self = context.self();
+        this.context = context;
         network = context.network();
         loop = context.loop();
         strayAfterNanos = LEASES_UNTIL_STRAY * context.settings().leaseNanos();
@@ -41,7 +41,7 @@ final class OwnershipAdmission {
      * none of them is running. The answer never changes back to false.
      */
     boolean admits(StorageRoster roster) {
-        if (isAdmitted || roster.stores().stream().anyMatch(each -> each == self || network.isLive(each))) {
+        if (isAdmitted || roster.stores().stream().anyMatch(context::isAlive)) {
             isAdmitted = true;
         } else if (roster.stores().stream().anyMatch(peers::isRunning)) {
             keptOutSince = keptOutSince.isPresent() ? keptOutSince : OptionalLong.of(loop.nanoTime());

@@ -4,7 +4,6 @@ import dev.casty.cluster.HashRing;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.cluster.transport.Loop;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,10 +34,8 @@ public final class RosterTracker {
 
     private final long self;
     private final RegisterClient registers;
-    private final Loop loop;
-    private final OwnershipSettings settings;
+    private final OwnershipContext context;
     private final StoreNetwork network;
-    private final StartupHold hold;
     private final Map<Long, Long> unreachableSince = new HashMap<>();
     /** The roster to use while the register is empty. */
     private StorageRoster initialRoster = new StorageRoster(new TreeSet<>());
@@ -66,19 +63,11 @@ public final class RosterTracker {
     private boolean leaving;
     private boolean left;
 
-    RosterTracker(
-            long self,
-            RegisterClient registers,
-            Loop loop,
-            OwnershipSettings settings,
-            StoreNetwork network,
-            StartupHold hold) {
-        this.hold = hold;
-        this.self = self;
-        this.registers = registers;
-        this.loop = loop;
-        this.settings = settings;
-        this.network = network;
+    RosterTracker(OwnershipContext context) {
+        self = context.self();
+        registers = context.registers();
+        this.context = context;
+        network = context.network();
     }
 
     /** Uses the founders as the initial roster, so that they don't have to compete to add themselves. */
@@ -186,10 +175,10 @@ public final class RosterTracker {
     }
 
     private void removeUnreachable() {
-        long now = loop.nanoTime();
+        long now = context.loop().nanoTime();
         unreachableSince.keySet().retainAll(roster.stores());
         for (long each : roster.stores()) {
-            if (each == self || network.isLive(each) || retained.contains(each)) {
+            if (context.isAlive(each) || retained.contains(each)) {
                 unreachableSince.remove(each);
             } else {
                 unreachableSince.putIfAbsent(each, now);
@@ -201,7 +190,7 @@ public final class RosterTracker {
                 .filter(each -> each == self)
                 .isPresent();
         unreachableSince.forEach((store, since) -> {
-            boolean isOverdue = isFirst && now - since > settings.replaceAfterNanos();
+            boolean isOverdue = isFirst && now - since > context.settings().replaceAfterNanos();
             if (!busy && (isOverdue || network.isReplaced(store) && watches(store))) {
                 change(roster -> roster.without(store));
             }
@@ -297,14 +286,14 @@ public final class RosterTracker {
     boolean watches(long store) {
         var stores = roster.stores();
         return Stream.concat(stores.tailSet(store).stream(), stores.headSet(store).stream())
-                .filter(each -> each != store && (each == self || network.isLive(each)))
+                .filter(each -> each != store && context.isAlive(each))
                 .limit(WATCHERS)
                 .anyMatch(each -> each == self);
     }
 
     /** Returns whether this node should be on the roster but is not yet. */
     public boolean needsAdding() {
-        return !leaving && !hold.isHeld() && !roster.stores().contains(self);
+        return !leaving && !context.hold().isHeld() && !roster.stores().contains(self);
     }
 
     /** Returns whether the listed nodes can serve a shard, and none of them expects this node to take part. */

@@ -48,7 +48,7 @@ public final class ShardLifecycle implements LocalLease.Listener {
         var settings = context.settings();
         var network = context.network();
         lease = new LocalLease(context.self(), context.registers(), loop, settings.leaseNanos(), generation, this);
-        roster = new RosterTracker(context.self(), context.registers(), loop, settings, network, context.hold());
+        roster = new RosterTracker(context);
         policy = new NextOwnerPolicy(context.self(), roster, network);
         unavailable = new UnavailableShards(loop, settings);
         lookups = new PendingOwnerLookups(unavailable::onLookup);

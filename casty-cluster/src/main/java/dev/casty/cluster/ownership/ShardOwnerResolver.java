@@ -23,7 +23,6 @@ final class ShardOwnerResolver {
     private final LeaseMonitor monitor;
     private final OwnershipAdmission admission;
     private final OwnershipProtocol protocol;
-    private final NextOwnerPolicy policy;
     private final StoreNetwork network;
     private final ShardLifecycle owned;
     private final PendingOwnerLookups lookups;
@@ -39,7 +38,6 @@ final class ShardOwnerResolver {
         registers = owned.context().registers();
         network = owned.context().network();
         lease = owned.lease();
-        policy = owned.policy();
         lookups = owned.lookups();
     }
 
@@ -84,7 +82,7 @@ final class ShardOwnerResolver {
             // Other nodes still regard the owner from an earlier term as the owner, so it has to reclaim the shard.
             long candidate = assignment.owner() == self && !leaving
                     ? self
-                    : policy.nextOwner(shard, assignment, !leaving && !owned.isStopped());
+                    : owned.policy().nextOwner(shard, assignment, !leaving && !owned.isStopped());
             if (candidate == 0) {
                 fail(shard, "no other node is alive");
             } else if (candidate != self) {

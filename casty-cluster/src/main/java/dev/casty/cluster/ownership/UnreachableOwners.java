@@ -2,7 +2,6 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.Lease;
-import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.Collection;
@@ -27,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class UnreachableOwners {
     private static final List<Shard> SAMPLE = Shard.allShared().subList(0, 32);
 
-    private final long self;
-    private final RegisterClient registers;
+    private final OwnershipContext context;
     private final Loop loop;
     private final RosterTracker roster;
     private final StoreNetwork network;
@@ -50,9 +48,7 @@ final class UnreachableOwners {
 
     UnreachableOwners(ShardLifecycle shards, RunningPeers peers, boolean sharesJournal) {
         this.peers = peers;
-        var context = shards.context();
-        self = context.self();
-        registers = context.registers();
+        context = shards.context();
         loop = context.loop();
         network = context.network();
         roster = shards.roster();
@@ -65,7 +61,7 @@ final class UnreachableOwners {
     void check() {
         var absent = new TreeSet<>(roster.roster().stores());
         absent.addAll(renewing);
-        absent.removeIf(each -> each == self || network.isLive(each));
+        absent.removeIf(context::isAlive);
         if (absent.isEmpty()) {
             leases = Map.of();
             peers.observe(leases);
@@ -79,7 +75,7 @@ final class UnreachableOwners {
 
     /** Returns whether a node that has just started knows which of the others it can reach. */
     boolean isDecided() {
-        return decided || roster.roster().stores().stream().allMatch(each -> each == self || network.isLive(each));
+        return decided || roster.roster().stores().stream().allMatch(context::isAlive);
     }
 
     private void onLeases(Map<Long, Register> read) {
@@ -165,7 +161,7 @@ final class UnreachableOwners {
         }
         var remaining = new int[] {keys.size()};
         for (var key : keys) {
-            registers.read(register.apply(key), value -> {
+            context.registers().read(register.apply(key), value -> {
                 if (value != null) {
                     read.put(key, value);
                 }

@@ -16,7 +16,8 @@ class NextOwnerPolicyTest {
 
     private final Set<Long> live = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
     private final StoreNetwork network = new FakeStoreNetwork(live, Set.of());
-    private final RosterTracker roster = new RosterTracker(1, null, null, null, network, new StartupHold(false));
+    private final RosterTracker roster =
+            new RosterTracker(new OwnershipContext(1, null, null, null, network, null, new StartupHold(false)));
     private final NextOwnerPolicy policy = new NextOwnerPolicy(1, roster, network);
 
     @BeforeEach

@@ -65,13 +65,14 @@ class RosterTrackerTest {
                 Duration.ofSeconds(1).toNanos(),
                 Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(1).toNanos());
-        return new RosterTracker(
+        return new RosterTracker(new OwnershipContext(
                 store,
                 new RegisterClient(authority, loop),
                 loop,
                 settings,
                 new FakeStoreNetwork(all, all),
-                new StartupHold(false));
+                null,
+                new StartupHold(false)));
     }
 
     @Test

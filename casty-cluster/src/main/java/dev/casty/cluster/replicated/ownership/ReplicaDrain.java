@@ -2,9 +2,6 @@ package dev.casty.cluster.replicated.ownership;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.ownership.NextOwnerPolicy;
-import dev.casty.cluster.ownership.OwnedShardTable;
-import dev.casty.cluster.ownership.RosterTracker;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardLifecycle;
 import dev.casty.cluster.ownership.StoreDrain;
@@ -27,10 +24,8 @@ final class ReplicaDrain implements StoreDrain {
 
     private final long self;
     private final RegisterClient registers;
-    private final RosterTracker roster;
-    private final NextOwnerPolicy policy;
+    private final ShardLifecycle shards;
     private final StoreNetwork network;
-    private final OwnedShardTable owned;
     private final ReplicaStore store;
     private final SequencedSet<Shard> needed = new LinkedHashSet<>();
     /** The shards whose release is being written to their register. */
@@ -44,9 +39,7 @@ final class ReplicaDrain implements StoreDrain {
         self = shards.context().self();
         registers = shards.context().registers();
         network = shards.context().network();
-        roster = shards.roster();
-        policy = shards.policy();
-        owned = shards.table();
+        this.shards = shards;
         this.store = store;
     }
 
@@ -104,7 +97,7 @@ final class ReplicaDrain implements StoreDrain {
             return false;
         }
         if (assignment.owner() == self) {
-            if (owned.get(shard) == null && releasing.add(shard)) {
+            if (shards.table().get(shard) == null && releasing.add(shard)) {
                 // This node owned the shard in an earlier term, and the shard has not been used since.
                 registers.change(
                         ShardAssignment.register(shard),
@@ -115,7 +108,7 @@ final class ReplicaDrain implements StoreDrain {
             return true;
         }
         boolean hasOwner = assignment.owner() != 0 && network.isLive(assignment.owner());
-        var placement = roster.placementOf(shard);
+        var placement = shards.roster().placementOf(shard);
         if (placement.isEmpty()) {
             return hasOwner; // The owner is leaving too, and may still need this replica.
         }
@@ -125,7 +118,7 @@ final class ReplicaDrain implements StoreDrain {
                 && assignment.replicas().size() <= shard.quorum()) {
             return false; // The remaining owner has everything, and there is no other node to replicate to.
         }
-        long owner = hasOwner ? assignment.owner() : policy.nextOwner(shard, assignment, false);
+        long owner = hasOwner ? assignment.owner() : shards.policy().nextOwner(shard, assignment, false);
         if (owner != 0) {
             network.askToTake(owner, shard);
         }
