@@ -45,8 +45,9 @@ final class ClusterMetrics {
 
     private ClusterMetrics() {}
 
+    /** Returns the metrics of the local actors and of the cluster. */
     static List<Figure> of(NodeComponents wiring, FounderStatus founders) {
-        var figures = new ArrayList<Figure>();
+        var figures = new ArrayList<>(wiring.local.figures());
         figures.add(MEMBERS.of(wiring.view.members().size()));
         figures.add(LINKS.of(wiring.links.all().stream()
                 .filter(PeerLink::isReachable)
@@ -72,6 +73,6 @@ final class ClusterMetrics {
             });
             figures.add(LEASE.of(owners.lease().nanosLeft() / NANOS_PER_SECOND));
         }
-        return figures;
+        return List.copyOf(figures);
     }
 }

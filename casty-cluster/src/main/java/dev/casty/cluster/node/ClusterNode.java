@@ -1,18 +1,12 @@
 package dev.casty.cluster.node;
 
-import dev.casty.ActorRef;
-import dev.casty.ActorSpec;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.ReplicatedStorage;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.replicated.coordination.FounderStatus;
-import dev.casty.cluster.routing.ClusteredTarget;
-import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.HostedSystem;
-import dev.casty.spi.GeneratedRef;
-import dev.casty.telemetry.Figure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,8 +28,6 @@ public final class ClusterNode {
 
     /** How long to wait for the coordination store. A node that gets no peers from it starts alone and asks again. */
     private static final long LOOKUP_TIMEOUT_NANOS = 5_000_000_000L;
-
-    private static final long POLL_NANOS = 1_000_000;
 
     private final NodeComponents wiring;
     private final Loop loop;
@@ -110,25 +102,7 @@ public final class ClusterNode {
     private void await(long nanos, Consumer<Runnable> task) {
         var done = new AtomicBoolean();
         loop.execute(() -> task.accept(() -> loop.execute(() -> done.set(true))));
-        long deadline = local.nanoTime() + nanos;
-        while (!done.get() && local.nanoTime() - deadline < 0) {
-            local.park(POLL_NANOS);
-        }
-    }
-
-    /** Returns whether all other members have reported their actor constructors. */
-    boolean hasHeardFromOthers() {
-        return wiring.match.hasHeardFrom(wiring.view.others());
-    }
-
-    /** Returns why this application version and another node's can't run each other's actors, if so. */
-    Optional<String> incompatibility() {
-        return wiring.match.incompatibility();
-    }
-
-    /** Returns why this node must not host replicas, if so. */
-    Optional<String> journalProblem() {
-        return wiring.discovery.foreignJournal().or(wiring.sharding.storage()::journalProblem);
+        wiring.await(nanos, done::get);
     }
 
     /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
@@ -136,29 +110,6 @@ public final class ClusterNode {
         if (wiring.discovery instanceof SharedJournalDiscovery shared) {
             await(LOOKUP_TIMEOUT_NANOS, shared.clusterId()::record);
         }
-    }
-
-    /** Returns the metrics of the local actors and of the cluster. */
-    List<Figure> figures() {
-        return Stream.concat(local.figures().stream(), ClusterMetrics.of(wiring, founders()).stream())
-                .toList();
-    }
-
-    /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
-    long nanosWithoutLease() {
-        var owners = wiring.sharding.owners();
-        return owners == null ? 0 : owners.lease().nanosSinceExpiry();
-    }
-
-    /** Returns whether this node has just started and is about to take part in shard ownership. */
-    boolean isStarting() {
-        return wiring.sharding.isStarting();
-    }
-
-    /** Lets this node take its share of the shards, and starts reminders and redelivery. */
-    void startBackgroundWork() {
-        wiring.sharding.hold().release();
-        local.startBackgroundWork();
     }
 
     /** Returns the founders as this node last saw them. */
@@ -216,20 +167,6 @@ public final class ClusterNode {
 
     HostedSystem local() {
         return local;
-    }
-
-    /** Returns the clustered actor with this name, creating it if necessary. */
-    <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
-        return wiring.targets.actor(name, spec);
-    }
-
-    /** Stops an actor that may be on another node. */
-    void stop(ActorRef ref) {
-        switch (GeneratedRef.of(ref).target()) {
-            case ClusteredTarget named -> named.stop();
-            case RemoteTarget remote -> remote.stop();
-            default -> local.stop(ref);
-        }
     }
 
     // ---- hooks for tests, the test kit and DevelopmentCluster; a production node never calls them

@@ -13,6 +13,8 @@ import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
+import dev.casty.cluster.routing.ClusteredTarget;
+import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.inspect.Inspector;
@@ -57,6 +59,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     private final ClusterConfig config;
     private final MemberEventPublisher events;
     private final ClusterNode node;
+    private final NodeComponents wiring;
     private final NodeHealth health;
     private final DefaultFounders defaultFounders;
     private final ScopeValidator scopes;
@@ -103,8 +106,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
                     config.shutdownTimeout(),
                     config.limits(),
                     config.memoryBudget());
-            node = new ClusterNode(
-                    new NodeComponents(this, config, local, transport, platform, types, events::publish));
+            wiring = new NodeComponents(this, config, local, transport, platform, types, events::publish);
+            node = new ClusterNode(wiring);
         } catch (RuntimeException | Error e) {
             if (journal != null) {
                 journal.closeAfter(e);
@@ -114,7 +117,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         health = new NodeHealth(node, DefaultFounders.of(config));
         defaultFounders = new DefaultFounders(config, node, platform.callbacks());
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
-        keyed = new ClusterKeyedActors(node.wiring(), scopes, config.keyedScope(), platform);
+        keyed = new ClusterKeyedActors(wiring, scopes, config.keyedScope(), platform);
     }
 
     /** Starts a node with the real network, threads and clock. */
@@ -150,7 +153,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     }
 
     private void join(NodeSecurity security) {
-        node.wiring().match.setJoining(true);
+        wiring.match.setJoining(true);
         try {
             startAndJoin(security);
         } catch (RuntimeException | Error e) {
@@ -158,7 +161,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             throw e;
         }
         requireCompatiblePeers();
-        node.wiring().match.setJoining(false);
+        wiring.match.setJoining(false);
         health.onJoined();
     }
 
@@ -167,10 +170,10 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         var local = node.local();
         long deadline = local.nanoTime()
                 + COMPATIBILITY_WAIT_PERIODS * config.protocolPeriod().toNanos();
-        while (!node.hasHeardFromOthers() && local.nanoTime() - deadline < 0) {
+        while (!wiring.match.hasHeardFrom(wiring.view.others()) && local.nanoTime() - deadline < 0) {
             local.park(POLL_NANOS);
         }
-        node.incompatibility().ifPresent(text -> {
+        wiring.match.incompatibility().ifPresent(text -> {
             close();
             throw new IllegalStateException(address() + " leaves the cluster again, because " + text);
         });
@@ -187,7 +190,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         } else {
             var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
             requireOwnJournal();
-            security.publish(node.mode(), address(), node.wiring().loop);
+            security.publish(node.mode(), address(), wiring.loop);
             node.start(seeds.distinct().toList());
         }
         new JoinWait(node, config).await();
@@ -197,7 +200,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     }
 
     private void requireOwnJournal() {
-        node.wiring().discovery.foreignJournal().ifPresent(reason -> {
+        wiring.discovery.foreignJournal().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
     }
@@ -285,7 +288,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             return node.local().actor(name, spec);
         }
         node.local().checkName(name);
-        return node.actor(name, scopes.validate(name, scoped));
+        return wiring.targets.actor(name, scopes.validate(name, scoped));
     }
 
     @Override
@@ -299,7 +302,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public void stop(ActorRef ref) {
-        node.stop(ref);
+        switch (GeneratedRef.of(ref).target()) {
+            case ClusteredTarget named -> named.stop();
+            case RemoteTarget remote -> remote.stop();
+            default -> node.local().stop(ref);
+        }
     }
 
     @Override
@@ -334,7 +341,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public void startBackgroundWork() {
-        node.startBackgroundWork();
+        wiring.sharding.hold().release();
+        node.local().startBackgroundWork();
     }
 
     @Override
@@ -344,12 +352,12 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public List<Figure> figures() {
-        return node.figures();
+        return ClusterMetrics.of(wiring, node.founders());
     }
 
     @Override
     public Inspector inspector() {
-        return new NodeInspector(node.wiring(), node.local().inspector(), events);
+        return new NodeInspector(wiring, node.local().inspector(), events);
     }
 
     @Override
@@ -377,7 +385,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public void closeSafely() {
-        if (!node.wiring().isClosing()) {
+        if (!wiring.isClosing()) {
             node.leave().requireEnoughNodes();
             health.onLeaving();
             node.leave().runSafely();

@@ -34,8 +34,6 @@ import org.slf4j.event.Level;
 final class GracefulLeave {
     private static final Logger LOG = LoggerFactory.getLogger(GracefulLeave.class);
 
-    private static final long POLL_NANOS = 1_000_000;
-
     /** The timeout of each final step, such as flushing the links or waiting for replies to forwarded asks. */
     private static final long STEP_TIMEOUT_NANOS = 5_000_000_000L;
 
@@ -114,7 +112,7 @@ final class GracefulLeave {
         if (!await(STEP_TIMEOUT_NANOS, this::handOverUnownedStates) && !isAlone()) {
             onRisks.accept(new Risks(List.of("other nodes may lack the latest changes of its ONE actors"), false));
         }
-        await(STEP_TIMEOUT_NANOS, () -> !wiring.watches.hasRelays() || isAlone());
+        wiring.await(STEP_TIMEOUT_NANOS, () -> !wiring.watches.hasRelays() || isAlone());
         await(STEP_TIMEOUT_NANOS, flushed -> {
             wiring.watches.abandonRelays();
             flushLinks(flushed);
@@ -142,7 +140,7 @@ final class GracefulLeave {
             started.run();
         });
         BooleanSupplier isOver = () -> running.isFinished() || isAlone();
-        if (!await(workDeadline + takeoverNanos - local.nanoTime(), isOver)) {
+        if (!wiring.await(workDeadline + takeoverNanos - local.nanoTime(), isOver)) {
             awaitWhileProgressing(running, takeoverNanos, isOver);
         }
         boolean isFinished = running.isFinished();
@@ -168,7 +166,7 @@ final class GracefulLeave {
                     new Risks(describe(running::risks), false));
         }
         while (nanosLeft.getAsLong() > 0 && !isOver.getAsBoolean()) {
-            await(nanosLeft.getAsLong(), isOver);
+            wiring.await(nanosLeft.getAsLong(), isOver);
         }
     }
 
@@ -176,7 +174,7 @@ final class GracefulLeave {
     private List<String> describe(Supplier<List<String>> description) {
         var result = new CompletableFuture<List<String>>();
         loop.execute(() -> result.complete(description.get()));
-        await(STEP_TIMEOUT_NANOS, result::isDone);
+        wiring.await(STEP_TIMEOUT_NANOS, result::isDone);
         return result.getNow(
                 List.of("its event loop is stalled, so it may still have replicas or a vote that is needed"));
     }
@@ -193,18 +191,18 @@ final class GracefulLeave {
     private void resign() {
         var resigned = new AtomicBoolean();
         loop.execute(() -> wiring.sharding.resign(() -> resigned.set(true)));
-        await(STEP_TIMEOUT_NANOS, resigned::get);
+        wiring.await(STEP_TIMEOUT_NANOS, resigned::get);
     }
 
     private void awaitLastMessages() {
         await(STEP_TIMEOUT_NANOS, this::flushLinks);
         long deadline = local.nanoTime() + STEP_TIMEOUT_NANOS;
         long lastAsk = wiring.pending.last();
-        await(STEP_TIMEOUT_NANOS, () -> wiring.isDrained(lastAsk));
+        wiring.await(STEP_TIMEOUT_NANOS, () -> wiring.isDrained(lastAsk));
         // Asks that were waiting for their actor's new location have been forwarded only now. The barriers behind them
         // are reached when they have been handled, which is before their changes are durable and their replies sent.
         long lastForwarded = wiring.pending.last();
-        await(deadline - local.nanoTime(), () -> wiring.pending.isAnswered(lastForwarded));
+        wiring.await(deadline - local.nanoTime(), () -> wiring.pending.isAnswered(lastForwarded));
     }
 
     /** Runs a task once all messages in flight to and from the other nodes have arrived. Runs on the event loop. */
@@ -217,17 +215,6 @@ final class GracefulLeave {
     private boolean await(long nanos, Consumer<Runnable> task) {
         var done = new AtomicBoolean();
         loop.execute(() -> task.accept(() -> done.set(true)));
-        return await(nanos, () -> done.get() || isAlone()) && done.get();
-    }
-
-    private boolean await(long nanos, BooleanSupplier condition) {
-        long deadline = local.nanoTime() + nanos;
-        while (!condition.getAsBoolean()) {
-            if (local.nanoTime() - deadline >= 0) {
-                return false;
-            }
-            local.park(POLL_NANOS);
-        }
-        return true;
+        return wiring.await(nanos, () -> done.get() || isAlone()) && done.get();
     }
 }

@@ -51,6 +51,7 @@ import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeComponents {
     /** The interval of the directory's anti-entropy comparison, in protocol periods. */
     private static final int PERIODS_TO_COMPARE = 5;
+
+    private static final long POLL_NANOS = 1_000_000;
 
     final ActorSystem system;
     final Transport transport;
@@ -312,5 +315,17 @@ final class NodeComponents {
             peers.failAsks(link.peer(), self.address() + " was closed in the meantime");
         }
         targets.close();
+    }
+
+    /** Blocks until a condition holds, and returns false on timeout. Must not be called on the event loop. */
+    boolean await(long nanos, BooleanSupplier condition) {
+        long deadline = local.nanoTime() + nanos;
+        while (!condition.getAsBoolean()) {
+            if (local.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            local.park(POLL_NANOS);
+        }
+        return true;
     }
 }

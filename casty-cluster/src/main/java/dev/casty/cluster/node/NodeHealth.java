@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Computes a node's health from its local actor system, its cluster membership and its lease. Thread-safe. */
 final class NodeHealth {
     private final ClusterNode node;
+    private final NodeComponents wiring;
     private final List<String> configuredFounders;
     private final Instant startTime;
     private final long startNanos;
@@ -24,6 +25,7 @@ final class NodeHealth {
 
     NodeHealth(ClusterNode node, List<NodeAddress> founders) {
         this.node = node;
+        wiring = node.wiring();
         configuredFounders = founders.stream().map(NodeAddress::toString).toList();
         startTime = wallTime();
         startNanos = node.local().nanoTime();
@@ -45,7 +47,10 @@ final class NodeHealth {
         var localHealth = node.local().health();
         var reasons = new ArrayList<Reason>();
         if (localHealth.live()) {
-            var journalProblem = node.journalProblem().map(each -> new Reason(each, startTime, true));
+            var journalProblem = wiring.discovery
+                    .foreignJournal()
+                    .or(wiring.sharding.storage()::journalProblem)
+                    .map(each -> new Reason(each, startTime, true));
             var lease = lease();
             Stream.of(journalProblem, exclusion(), membership(), startup(), lease, missingMajority())
                     .flatMap(Optional::stream)
@@ -55,14 +60,14 @@ final class NodeHealth {
             }
         }
         reasons.addAll(localHealth.reasons());
-        reasons.addAll(node.wiring().versions.warnings());
+        reasons.addAll(wiring.versions.warnings());
         reasons.addAll(missingClasses());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
     }
 
     private Optional<Reason> exclusion() {
-        var owners = node.wiring().sharding.owners();
+        var owners = wiring.sharding.owners();
         return owners != null && owners.needsRestart()
                 ? Optional.of(new Reason(
                         "this node never reached the nodes that were running, so it doesn't take over now that they"
@@ -75,7 +80,7 @@ final class NodeHealth {
     private List<Reason> missingClasses() {
         var reasons = new ArrayList<Reason>();
         for (var member : node.members()) {
-            var missing = node.wiring().match.missingOn(member);
+            var missing = wiring.match.missingOn(member);
             if (!missing.isEmpty()) {
                 reasons.add(Reason.warning(
                         member.address() + " lacks the actor classes " + missing
@@ -94,7 +99,7 @@ final class NodeHealth {
 
     /** Most gaps are warnings, because other nodes can't serve those actors either. */
     private List<Reason> serviceGaps() {
-        var owners = node.wiring().sharding.owners();
+        var owners = wiring.sharding.owners();
         if (owners == null || leavingSince != null) {
             return List.of();
         }
@@ -102,7 +107,7 @@ final class NodeHealth {
     }
 
     private Reason toReason(ServiceGap gap) {
-        var since = wallTime().minusNanos(node.wiring().loop.nanoTime() - gap.sinceNanos());
+        var since = wallTime().minusNanos(wiring.loop.nanoTime() - gap.sinceNanos());
         return gap.affectsMost() ? new Reason(gap.text(), since, false) : Reason.warning(gap.text(), since);
     }
 
@@ -123,7 +128,7 @@ final class NodeHealth {
     }
 
     private Optional<Reason> startup() {
-        return leavingSince == null && node.isStarting()
+        return leavingSince == null && wiring.sharding.isStarting()
                 ? Optional.of(new Reason(
                         "this node has just started, and has yet to get its share of the clustered actors."
                                 + " This takes a few seconds",
@@ -137,12 +142,12 @@ final class NodeHealth {
      * founders only then.
      */
     private Optional<Reason> missingMajority() {
-        var owners = node.wiring().sharding.owners();
+        var owners = wiring.sharding.owners();
         boolean isMissing = owners != null
                 && !owners.lease().wasHeld()
                 && node.mode().hasFounders()
                 && leavingSince == null
-                && node.local().nanoTime() - startNanos > node.wiring().settings.takeoverNanos();
+                && node.local().nanoTime() - startNanos > wiring.settings.takeoverNanos();
         return isMissing && !absentFounders().isEmpty()
                 ? Optional.of(Reason.warning(describeMissingMajority(), startTime))
                 : Optional.empty();
@@ -150,7 +155,8 @@ final class NodeHealth {
 
     /** Reports a lost lease, unless the node is leaving and has released it. */
     private Optional<Reason> lease() {
-        long nanos = leavingSince == null ? node.nanosWithoutLease() : 0;
+        var owners = wiring.sharding.owners();
+        long nanos = owners != null && leavingSince == null ? owners.lease().nanosSinceExpiry() : 0;
         if (nanos == 0) {
             return Optional.empty();
         }
@@ -168,7 +174,7 @@ final class NodeHealth {
                 + " answers this node. Until one does, asks to actors with QUORUM or ALL fail on this node"
                 + (absent.isEmpty()
                         ? "; all of them are members, so this may resolve in a few seconds"
-                        : ". Unreachable: " + node.wiring().connectFailures.describe(absent)
+                        : ". Unreachable: " + wiring.connectFailures.describe(absent)
                                 + ". Start the nodes that have stopped, with their journals");
     }
 
