@@ -57,8 +57,8 @@ final class ClusterMetrics {
                 .protocols()
                 .forEach((member, version) -> figures.add(PROTOCOL.of("member", member, (long) version)));
         var counters = wiring.transport.counters();
-        figures.add(RECEIVED.of(counters.bytesIn()));
-        figures.add(SENT.of(counters.bytesOut()));
+        figures.add(RECEIVED.of(counters.bytesIn.get()));
+        figures.add(SENT.of(counters.bytesOut.get()));
         var owners = wiring.sharding.owners();
         if (owners != null) {
             if (wiring.mode.hasFounders()) {

@@ -3,7 +3,6 @@ package dev.casty.cluster.transport;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
-import java.util.Map;
 
 /**
  * Best-effort delivery of frames between nodes.
@@ -48,9 +47,9 @@ public interface Transport extends AutoCloseable {
      */
     boolean send(NodeAddress to, Lane lane, ByteBuf frame);
 
-    /** Returns a snapshot of the counters. */
+    /** Returns the counters, which stay at zero unless the transport counts. */
     default TransportCounters counters() {
-        return new TransportCounters(0, 0, 0, Map.of(), 0, 0, Map.of(), 0, 0);
+        return new TransportCounters();
     }
 
     /** Closes the connection to a peer that has violated the protocol, and counts the violation. */

@@ -129,7 +129,7 @@ final class AcceptHandshake extends HandshakeHandler {
      * dialer reports an error if the redirect doesn't help.
      */
     private void redirect(ChannelHandlerContext context) {
-        transport.counters.refused(RefusalReason.NOT_THIS_NODE);
+        transport.counters.refused(RefusalReason.NOT_THIS_NODE).increment();
         sendRefusal(context, RefusalReason.NOT_THIS_NODE, "this is " + transport.self.address());
     }
 

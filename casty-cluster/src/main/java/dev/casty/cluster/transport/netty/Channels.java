@@ -1,5 +1,6 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.transport.TransportCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -9,7 +10,7 @@ import io.netty.channel.WriteBufferWaterMark;
 final class Channels {
     private Channels() {}
 
-    static void configure(Channel channel, TransportSettings settings, TransportMetrics counters) {
+    static void configure(Channel channel, TransportSettings settings, TransportCounters counters) {
         counters.open.incrementAndGet();
         channel.closeFuture().addListener(closed -> counters.open.decrementAndGet());
         var config = channel.config();

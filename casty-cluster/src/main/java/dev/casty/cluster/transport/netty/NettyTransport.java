@@ -50,7 +50,7 @@ public final class NettyTransport implements Transport {
     private final NettyLoop loop;
     private final BlockingTasks blockingTasks;
     private final @Nullable Tls tls;
-    private final TransportMetrics counters = new TransportMetrics();
+    private final TransportCounters counters = new TransportCounters();
     private final ClusterIdentity identity = new ClusterIdentity();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Channel server;
@@ -256,7 +256,7 @@ public final class NettyTransport implements Transport {
 
     @Override
     public TransportCounters counters() {
-        return counters.snapshot();
+        return counters;
     }
 
     /** Flushes what can be sent without blocking, then stops the event loop and releases the port. */

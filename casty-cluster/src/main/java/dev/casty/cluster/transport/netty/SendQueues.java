@@ -1,6 +1,7 @@
 package dev.casty.cluster.transport.netty;
 
 import dev.casty.cluster.transport.Lane;
+import dev.casty.cluster.transport.TransportCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.List;
@@ -18,9 +19,9 @@ final class SendQueues {
 
     private final List<LaneQueue> lanes;
     private final LaneScheduler scheduler;
-    private final TransportMetrics counters;
+    private final TransportCounters counters;
 
-    SendQueues(TransportSettings settings, TransportMetrics counters) {
+    SendQueues(TransportSettings settings, TransportCounters counters) {
         this.counters = counters;
         lanes = Lane.BY_NUMBER.stream()
                 .map(lane ->
@@ -35,7 +36,7 @@ final class SendQueues {
             return true;
         }
         frame.release();
-        counters.dropped(lane, 1);
+        counters.dropped(lane).increment();
         return false;
     }
 
@@ -56,7 +57,7 @@ final class SendQueues {
                 frame.release();
                 frames++;
             }
-            counters.dropped(lane.lane, frames);
+            counters.dropped(lane.lane).add(frames);
         }
     }
 

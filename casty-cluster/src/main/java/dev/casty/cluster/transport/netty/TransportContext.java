@@ -5,6 +5,7 @@ import dev.casty.cluster.transport.BlockingTasks;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.cluster.transport.tls.Tls;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -23,7 +24,7 @@ final class TransportContext {
     final BlockingTasks blockingTasks;
     final Peer self;
     final @Nullable Tls tls;
-    final TransportMetrics counters;
+    final TransportCounters counters;
     final ClusterIdentity identity;
     final RateLimitedLog complaints;
     private final Transport.Receiver receiver;
@@ -37,7 +38,7 @@ final class TransportContext {
             NettyLoop loop,
             BlockingTasks blockingTasks,
             @Nullable Tls tls,
-            TransportMetrics counters,
+            TransportCounters counters,
             ClusterIdentity identity,
             Peer self,
             Transport.Receiver receiver) {
@@ -93,7 +94,7 @@ final class TransportContext {
 
     /** Counts and logs a failed handshake. */
     void refused(RefusalReason reason, String remote, String detail) {
-        counters.refused(reason);
+        counters.refused(reason).increment();
         // Both are normal: dials can cross, and a name shared by several nodes includes this one.
         if (reason != RefusalReason.DUPLICATE && reason != RefusalReason.ITSELF) {
             complaints.about(reason.name(), "no connection with " + remote + ": " + reason.describe(detail));

@@ -9,6 +9,7 @@ import dev.casty.cluster.transport.BlockingTasks;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.TransportCounters;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -23,7 +24,7 @@ class EndpointsTest {
     private static final NodeAddress CLOSED_PORT = new NodeAddress("127.0.0.1", 1);
 
     private final MultiThreadIoEventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final TransportMetrics counters = new TransportMetrics();
+    private final TransportCounters counters = new TransportCounters();
     private final Queue<NodeAddress> refusing = new ConcurrentLinkedQueue<>();
     private final TransportContext shared = shared();
     private final Endpoints links = new Endpoints(shared);
@@ -101,6 +102,6 @@ class EndpointsTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> refusing.contains(CLOSED_PORT));
         await().atMost(Duration.ofMinutes(1)).until(() -> frame.refCnt() == 0);
-        assertThat(counters.snapshot().dropped(Lane.BULK)).isEqualTo(1);
+        assertThat(counters.dropped(Lane.BULK).sum()).isEqualTo(1);
     }
 }

@@ -61,8 +61,8 @@ class HostileAcceptorsTest {
 
     private void expect(RefusalReason reason) {
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(node.transport.counters().refused(reason)).isEqualTo(1);
+                .until(() -> node.transport.counters().dropped(Lane.CONTROL).sum() == 1);
+        assertThat(node.transport.counters().refused(reason).sum()).isEqualTo(1);
         assertThat(node.connected).isEmpty();
     }
 
@@ -79,7 +79,11 @@ class HostileAcceptorsTest {
         });
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().refused(RefusalReason.MALFORMED) == 30);
+                .until(() -> node.transport
+                                .counters()
+                                .refused(RefusalReason.MALFORMED)
+                                .sum()
+                        == 30);
         assertThat(node.connected).isEmpty();
     }
 
@@ -145,13 +149,13 @@ class HostileAcceptorsTest {
         node.send(address, Lane.CONTROL, "hello");
         server.accept().close();
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().dropped(Lane.CONTROL) == 1);
+                .until(() -> node.transport.counters().dropped(Lane.CONTROL).sum() == 1);
 
         node.send(address, Lane.CONTROL, "hello again");
 
         server.accept().close();
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().dropped(Lane.CONTROL) == 2);
+                .until(() -> node.transport.counters().dropped(Lane.CONTROL).sum() == 2);
         assertThat(node.refused).isEmpty();
     }
 }

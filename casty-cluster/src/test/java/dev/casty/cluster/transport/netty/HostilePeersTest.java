@@ -65,7 +65,7 @@ class HostilePeersTest {
         friend.close();
         node.close();
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().open() == 0);
+                .until(() -> node.transport.counters().open.get() == 0);
     }
 
     private RawClient client() {
@@ -81,7 +81,7 @@ class HostilePeersTest {
     }
 
     private void awaitRefused(RefusalReason reason, long expected) {
-        awaitCount(counters -> counters.refused(reason), expected);
+        awaitCount(counters -> counters.refused(reason).sum(), expected);
     }
 
     private static byte[] ascii(String text) {
@@ -170,7 +170,7 @@ class HostilePeersTest {
         client.send(RawClient.frame(length, lane, 10));
 
         client.awaitClose();
-        awaitCount(TransportCounters::malformed, 1);
+        awaitCount(counters -> counters.malformed.get(), 1);
         assertThat(node.received).containsOnly("hello");
     }
 
@@ -180,7 +180,7 @@ class HostilePeersTest {
             client.send(RawClient.frame(1_000, 1, 999));
         }
 
-        awaitCount(TransportCounters::truncated, 1);
+        awaitCount(counters -> counters.truncated.get(), 1);
         assertThat(node.received).containsOnly("hello");
     }
 
@@ -204,7 +204,9 @@ class HostilePeersTest {
         var client = client();
         var hello = RawClient.hello(node, 1);
 
-        for (int i = 0; node.transport.counters().refused(RefusalReason.TOO_SLOW) == 0; i++) {
+        for (int i = 0;
+                node.transport.counters().refused(RefusalReason.TOO_SLOW).sum() == 0;
+                i++) {
             assertThat(i).isLessThan(hello.length);
             client.send(hello[i]);
             await().atMost(Duration.ofMinutes(1))
@@ -260,7 +262,7 @@ class HostilePeersTest {
             client.awaitClose();
         });
 
-        awaitCount(TransportCounters::malformed, FUZZED);
+        awaitCount(counters -> counters.malformed.get(), FUZZED);
     }
 
     private static byte[] bytesOf(int value, int count) {
@@ -279,13 +281,16 @@ class HostilePeersTest {
                 expectNoRoom(host, port);
             }
 
-            assertThat(host.transport.counters().refused(RefusalReason.TOO_MANY_NODES))
+            assertThat(host.transport
+                            .counters()
+                            .refused(RefusalReason.TOO_MANY_NODES)
+                            .sum())
                     .isEqualTo(96);
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> host.transport.counters().open() == 3);
+                    .until(() -> host.transport.counters().open.get() == 3);
             clients.removeFirst().close();
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> host.transport.counters().open() == 2);
+                    .until(() -> host.transport.counters().open.get() == 2);
             clients.add(RawClient.acceptedBy(host, 4));
         }
     }
@@ -315,7 +320,7 @@ class HostilePeersTest {
 
             former.awaitClose();
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> host.transport.counters().open() == 1);
+                    .until(() -> host.transport.counters().open.get() == 1);
             expectNoRoom(host, 2);
         }
     }
@@ -334,7 +339,10 @@ class HostilePeersTest {
 
             newcomer.reach(host, "from elsewhere");
 
-            assertThat(host.transport.counters().refused(RefusalReason.TOO_MANY_NODES))
+            assertThat(host.transport
+                            .counters()
+                            .refused(RefusalReason.TOO_MANY_NODES)
+                            .sum())
                     .isEqualTo(1);
         }
     }
@@ -347,7 +355,7 @@ class HostilePeersTest {
             client.awaitClose();
 
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> impatient.transport.counters().open() == 0);
+                    .until(() -> impatient.transport.counters().open.get() == 0);
             client.close();
         }
     }

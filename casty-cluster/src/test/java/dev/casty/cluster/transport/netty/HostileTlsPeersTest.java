@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,7 @@ class HostileTlsPeersTest {
         friend.close();
         node.close();
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().open() == 0);
+                .until(() -> node.transport.counters().open.get() == 0);
     }
 
     private RawClient stranger() {
@@ -81,8 +82,8 @@ class HostileTlsPeersTest {
 
     private void awaitRefused(RefusalReason reason, long expected) {
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.transport.counters().refused(reason) >= expected);
-        assertThat(node.transport.counters().refused(reason)).isEqualTo(expected);
+                .until(() -> node.transport.counters().refused(reason).sum() >= expected);
+        assertThat(node.transport.counters().refused(reason).sum()).isEqualTo(expected);
     }
 
     @Test
@@ -117,8 +118,8 @@ class HostileTlsPeersTest {
     }
 
     private long refusals() {
-        return node.transport.counters().refused().values().stream()
-                .mapToLong(each -> each)
+        return Stream.of(RefusalReason.values())
+                .mapToLong(each -> node.transport.counters().refused(each).sum())
                 .sum();
     }
 

@@ -69,9 +69,9 @@ class NettyTransportTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> other.received.size() == 4);
         assertThat(other.received).containsOnly(large);
-        assertThat(one.transport.counters().bytesOut())
+        assertThat(one.transport.counters().bytesOut.get())
                 .isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
-        assertThat(other.transport.counters().bytesIn())
+        assertThat(other.transport.counters().bytesIn.get())
                 .isEqualTo(4L * (Transport.MAX_FRAME + FrameHandler.HEADER_BYTES));
     }
 
@@ -85,10 +85,10 @@ class NettyTransportTest {
         other.send(one, Lane.CONTROL, "answer");
 
         one.awaitReceived("answer");
-        assertThat(one.transport.counters().dialed()).isEqualTo(1);
-        assertThat(one.transport.counters().accepted()).isZero();
-        assertThat(other.transport.counters().accepted()).isEqualTo(1);
-        assertThat(other.transport.counters().dialed()).isZero();
+        assertThat(one.transport.counters().dialed.get()).isEqualTo(1);
+        assertThat(one.transport.counters().accepted.get()).isZero();
+        assertThat(other.transport.counters().accepted.get()).isEqualTo(1);
+        assertThat(other.transport.counters().dialed.get()).isZero();
     }
 
     @Test
@@ -102,8 +102,8 @@ class NettyTransportTest {
                 one.awaitReceived("to one");
                 other.awaitReceived("to other");
                 await().atMost(Duration.ofMinutes(1))
-                        .until(() -> one.transport.counters().open() == 1
-                                && other.transport.counters().open() == 1);
+                        .until(() -> one.transport.counters().open.get() == 1
+                                && other.transport.counters().open.get() == 1);
                 assertThat(one.connected).containsOnly(other.peer).hasSizeLessThan(3);
                 assertThat(other.connected).containsOnly(one.peer).hasSizeLessThan(3);
             }
@@ -124,13 +124,13 @@ class NettyTransportTest {
                             .allMatch(each -> Collections.frequency(each.received, text) == all.size() - 1));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> all.stream()
-                            .allMatch(each -> each.transport.counters().open() == all.size() - 1));
+                            .allMatch(each -> each.transport.counters().open.get() == all.size() - 1));
             var broken = all.get(round);
             broken.connected.forEach(peer -> broken.transport.reject(peer, "a test"));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> all.stream()
-                            .allMatch(
-                                    each -> each.transport.counters().open() == (each == broken ? 0 : all.size() - 2)));
+                            .allMatch(each ->
+                                    each.transport.counters().open.get() == (each == broken ? 0 : all.size() - 2)));
         }
     }
 
@@ -143,7 +143,7 @@ class NettyTransportTest {
         one.send(gone, Lane.CONTROL, "anybody?");
 
         await().atMost(Duration.ofMinutes(1)).until(() -> one.refused.contains(gone.peer.address()));
-        assertThat(one.transport.counters().dropped(Lane.CONTROL)).isEqualTo(1);
+        assertThat(one.transport.counters().dropped(Lane.CONTROL).sum()).isEqualTo(1);
     }
 
     @Test
@@ -178,8 +178,8 @@ class NettyTransportTest {
         one.send(new NodeAddress("localhost", one.peer.address().port()), Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(one.transport.counters().refused(RefusalReason.ITSELF)).isPositive();
+                .until(() -> one.transport.counters().dropped(Lane.CONTROL).sum() == 1);
+        assertThat(one.transport.counters().refused(RefusalReason.ITSELF).sum()).isPositive();
         assertThat(one.connected).isEmpty();
     }
 
@@ -192,7 +192,7 @@ class NettyTransportTest {
         one.send(new NodeAddress(host, 7100), Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().dropped(Lane.CONTROL) == 1);
+                .until(() -> one.transport.counters().dropped(Lane.CONTROL).sum() == 1);
         assertThat(one.refused).isEmpty();
     }
 
@@ -204,10 +204,13 @@ class NettyTransportTest {
         stranger.send(one, Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> stranger.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(one.transport.counters().refused(RefusalReason.OTHER_CLUSTER))
+                .until(() -> stranger.transport.counters().dropped(Lane.CONTROL).sum() == 1);
+        assertThat(one.transport.counters().refused(RefusalReason.OTHER_CLUSTER).sum())
                 .isEqualTo(1);
-        assertThat(stranger.transport.counters().refused(RefusalReason.OTHER_CLUSTER))
+        assertThat(stranger.transport
+                        .counters()
+                        .refused(RefusalReason.OTHER_CLUSTER)
+                        .sum())
                 .isEqualTo(1);
         assertThat(one.connected).isEmpty();
         assertThat(stranger.connected).isEmpty();
@@ -243,7 +246,7 @@ class NettyTransportTest {
         }
         assertThat(taken).isEqualTo(15);
         assertThat(one.send(other, Lane.MESSAGES, "message")).isTrue();
-        assertThat(one.transport.counters().dropped(Lane.BULK)).isEqualTo(1);
+        assertThat(one.transport.counters().dropped(Lane.BULK).sum()).isEqualTo(1);
 
         hold.countDown();
         other.awaitReceived("message");
@@ -285,12 +288,13 @@ class NettyTransportTest {
         other.send(one, Lane.MESSAGES, "waits");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> other.transport.counters().open() == 1);
+                .until(() -> other.transport.counters().open.get() == 1);
         assertThat(one.connected).isEmpty();
         one.transport.heal();
         other.reach(one, "healed");
         assertThat(one.connected).contains(other.peer);
-        assertThat(other.transport.counters().refused(RefusalReason.TOO_SLOW)).isZero();
+        assertThat(other.transport.counters().refused(RefusalReason.TOO_SLOW).sum())
+                .isZero();
     }
 
     @Test
@@ -313,7 +317,7 @@ class NettyTransportTest {
         var one = node();
         var other = node();
         other.reach(one, "before");
-        long heard = one.transport.counters().bytesIn();
+        long heard = one.transport.counters().bytesIn.get();
         one.transport.block(address -> false, other.peer.address()::equals);
 
         other.send(one, Lane.MESSAGES, "lost");
@@ -321,7 +325,7 @@ class NettyTransportTest {
 
         other.awaitReceived("arrives");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().bytesIn() > heard);
+                .until(() -> one.transport.counters().bytesIn.get() > heard);
         one.transport.heal();
         other.reach(one, "heard");
         assertThat(one.received).doesNotContain("lost");
@@ -397,7 +401,7 @@ class NettyTransportTest {
         one.transport.reject(other.peer, "a test");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().malformed() == 1);
+                .until(() -> one.transport.counters().malformed.get() == 1);
         one.reach(other, "after");
         assertThat(one.connected).hasSize(2);
     }

@@ -7,6 +7,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.depth.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -24,7 +25,7 @@ class SendQueuesTest {
     private static final TransportSettings SETTINGS =
             TransportSettings.builder("test", new NodeAddress("127.0.0.1", 0)).build();
 
-    private final TransportMetrics counters = new TransportMetrics();
+    private final TransportCounters counters = new TransportCounters();
     private final SendQueues outgoing = new SendQueues(SETTINGS, counters);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ByteBuf wire = Unpooled.buffer();
@@ -148,8 +149,8 @@ class SendQueuesTest {
     void laneCapacityIncludesPerFrameOverhead() {
         assertThat(fill(Lane.MESSAGES, 1)).isEqualTo(4 * 1024 * 1024 / 65);
         assertThat(fill(Lane.CONTROL, 960)).isEqualTo(1024);
-        assertThat(counters.snapshot().dropped(Lane.MESSAGES)).isEqualTo(1);
-        assertThat(counters.snapshot().dropped(Lane.CONTROL)).isEqualTo(1);
+        assertThat(counters.dropped(Lane.MESSAGES).sum()).isEqualTo(1);
+        assertThat(counters.dropped(Lane.CONTROL).sum()).isEqualTo(1);
     }
 
     @Test
@@ -160,7 +161,7 @@ class SendQueuesTest {
         outgoing.drop();
 
         assertThat(frame.refCnt()).isZero();
-        assertThat(counters.snapshot().dropped(Lane.BULK)).isEqualTo(1);
+        assertThat(counters.dropped(Lane.BULK).sum()).isEqualTo(1);
     }
 
     @Test

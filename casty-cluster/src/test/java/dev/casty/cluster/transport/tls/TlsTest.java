@@ -55,11 +55,11 @@ class TlsTest {
         dialer.send(acceptor, Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> dialer.transport.counters().refused(reason) > 0);
+                .until(() -> dialer.transport.counters().refused(reason).sum() > 0);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> acceptor.transport.counters().refused(reason) > 0);
+                .until(() -> acceptor.transport.counters().refused(reason).sum() > 0);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> dialer.transport.counters().dropped(Lane.CONTROL) == 1);
+                .until(() -> dialer.transport.counters().dropped(Lane.CONTROL).sum() == 1);
         assertThat(dialer.connected).isEmpty();
         assertThat(acceptor.received).isEmpty();
     }
@@ -111,10 +111,13 @@ class TlsTest {
         one.send(new NodeAddress("localhost", other.peer.address().port()), Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().dropped(Lane.CONTROL) == 1);
-        assertThat(one.transport.counters().refused(RefusalReason.NOT_THIS_NODE))
+                .until(() -> one.transport.counters().dropped(Lane.CONTROL).sum() == 1);
+        assertThat(one.transport.counters().refused(RefusalReason.NOT_THIS_NODE).sum())
                 .isEqualTo(1);
-        assertThat(other.transport.counters().refused(RefusalReason.NOT_THIS_NODE))
+        assertThat(other.transport
+                        .counters()
+                        .refused(RefusalReason.NOT_THIS_NODE)
+                        .sum())
                 .isEqualTo(1);
     }
 
@@ -147,7 +150,11 @@ class TlsTest {
         dialer.send(acceptor, Lane.CONTROL, "hello");
 
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> dialer.transport.counters().refused(RefusalReason.WRONG_IDENTITY) > 0);
+                .until(() -> dialer.transport
+                                .counters()
+                                .refused(RefusalReason.WRONG_IDENTITY)
+                                .sum()
+                        > 0);
         assertThat(dialer.connected).isEmpty();
         assertThat(acceptor.received).isEmpty();
     }
