@@ -14,26 +14,16 @@ import org.jspecify.annotations.Nullable;
 /** Runs the accepting side of the connection handshake, which accepts or refuses the peer's {@link Hello}. */
 final class AcceptHandshake extends HandshakeHandler {
     private final TransportContext transport;
-    private final Endpoints endpoints;
-    private final PendingHandshakes handshakes;
-    private final AcceptedConnections admitted;
     private @Nullable Cancellable deadline;
 
-    AcceptHandshake(
-            TransportContext transport,
-            Endpoints endpoints,
-            PendingHandshakes handshakes,
-            AcceptedConnections admitted) {
+    AcceptHandshake(TransportContext transport) {
         this.transport = transport;
-        this.endpoints = endpoints;
-        this.handshakes = handshakes;
-        this.admitted = admitted;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         deadline = transport.loop.schedule(transport.settings.handshakeTimeout().toNanos(), () -> onTimeout(context));
-        handshakes.enter(context.channel());
+        transport.handshakes.enter(context.channel());
     }
 
     @Override
@@ -41,7 +31,7 @@ final class AcceptHandshake extends HandshakeHandler {
         if (deadline != null) {
             deadline.cancel();
         }
-        handshakes.leave(context.channel());
+        transport.handshakes.leave(context.channel());
     }
 
     private void onTimeout(ChannelHandlerContext context) {
@@ -74,7 +64,7 @@ final class AcceptHandshake extends HandshakeHandler {
         } else if (!hello.target().equals(transport.self.address())) {
             redirect(context);
         } else if (transport.partition().severs(hello.self().address())) {
-            handshakes.ignore(context.channel());
+            transport.handshakes.ignore(context.channel());
         } else {
             offer(context, hello, version);
         }
@@ -84,12 +74,12 @@ final class AcceptHandshake extends HandshakeHandler {
         long stamp = transport.nextStamp();
         var connection = new Connection(
                 context.channel(), hello.self(), version, false, stamp, hello.stamp(), System.nanoTime());
-        var endpoint = endpoints.to(hello.self().address());
+        var endpoint = transport.endpoints.to(hello.self().address());
         if (!endpoint.prefers(connection)) {
             refuse(context, RefusalReason.DUPLICATE, "");
             return;
         }
-        if (!admitted.admit(context.channel(), endpoint.isConnected())) {
+        if (!transport.admitted.admit(context.channel(), endpoint.isConnected())) {
             refuse(context, RefusalReason.TOO_MANY_NODES, "at most " + transport.settings.maxNodesPerHost());
             return;
         }

@@ -31,7 +31,6 @@ final class Endpoint implements Runnable {
     private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final TransportContext transport;
-    private final Endpoints endpoints;
     private final NodeAddress address;
     private final SendQueues outgoing;
     private final ExponentialBackoff backoff;
@@ -47,9 +46,8 @@ final class Endpoint implements Runnable {
     private boolean closed;
     private boolean retired;
 
-    Endpoint(TransportContext transport, Endpoints endpoints, NodeAddress address) {
+    Endpoint(TransportContext transport, NodeAddress address) {
         this.transport = transport;
-        this.endpoints = endpoints;
         this.address = address;
         outgoing = new SendQueues(transport.settings, transport.counters);
         backoff = new ExponentialBackoff(transport.settings.minBackoff(), transport.settings.maxBackoff());
@@ -85,7 +83,7 @@ final class Endpoint implements Runnable {
             outgoing.drop();
         } else if (retired) {
             // A sender obtained this endpoint just as it was being retired.
-            outgoing.moveTo(endpoints.to(address));
+            outgoing.moveTo(transport.endpoints.to(address));
         } else if (current != null) {
             if (outgoing.write(current.channel())) {
                 wake();
@@ -196,7 +194,7 @@ final class Endpoint implements Runnable {
         if (dial == source) {
             dial = null;
             if (connection == null) {
-                outgoing.moveTo(endpoints.to(other));
+                outgoing.moveTo(transport.endpoints.to(other));
                 backOff();
             }
         }

@@ -19,7 +19,7 @@ final class Endpoints {
     /** Returns the endpoint for an address, creating it if necessary. Thread-safe. */
     Endpoint to(NodeAddress address) {
         var known = endpoints.get(address);
-        return known != null ? known : endpoints.computeIfAbsent(address, each -> new Endpoint(transport, this, each));
+        return known != null ? known : endpoints.computeIfAbsent(address, each -> new Endpoint(transport, each));
     }
 
     /** Periodically discards idle endpoints, so that short-lived addresses don't leak memory. */

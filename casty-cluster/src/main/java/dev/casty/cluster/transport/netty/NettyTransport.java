@@ -55,14 +55,7 @@ public final class NettyTransport implements Transport {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Channel server;
     private final NodeAddress address;
-    private volatile @Nullable Running running;
-
-    /** The state that exists once {@link #start} has been called. */
-    private record Running(
-            TransportContext context,
-            Endpoints endpoints,
-            PendingHandshakes handshakes,
-            AcceptedConnections admitted) {}
+    private volatile @Nullable TransportContext running;
 
     private NettyTransport(TransportSettings settings, @Nullable Tls tls) {
         this.settings = settings;
@@ -134,12 +127,10 @@ public final class NettyTransport implements Transport {
         if (tls != null) {
             connected.pipeline().addLast(new TlsDetector(tls));
         }
-        connected
-                .pipeline()
-                .addLast(new AcceptHandshake(started.context, started.endpoints, started.handshakes, started.admitted));
+        connected.pipeline().addLast(new AcceptHandshake(started));
     }
 
-    private Running running() {
+    private TransportContext running() {
         var started = running;
         if (started == null) {
             throw new IllegalStateException("the transport of " + settings.name() + " has not been started");
@@ -177,14 +168,9 @@ public final class NettyTransport implements Transport {
         }
         var context =
                 new TransportContext(settings, eventLoop, loop, blockingTasks, tls, counters, identity, self, receiver);
-        var endpoints = new Endpoints(context);
-        running = new Running(
-                context,
-                endpoints,
-                new PendingHandshakes(context),
-                new AcceptedConnections(settings.maxNodesPerHost()));
+        running = context;
         loop.execute(() -> {
-            endpoints.sweep();
+            context.endpoints.sweep();
             if (tls != null && settings.security() instanceof TransportSecurity.MutualTls files) {
                 scheduleReload(tls, files.reload().toNanos());
             }
@@ -208,7 +194,7 @@ public final class NettyTransport implements Transport {
             throw new IllegalArgumentException("a frame must have 1 to " + MAX_FRAME + " bytes, but had " + size);
         }
         var started = running();
-        if (started.context.partition().dropsTo(to)) {
+        if (started.partition().dropsTo(to)) {
             frame.release();
             return true;
         }
@@ -247,7 +233,7 @@ public final class NettyTransport implements Transport {
 
     private void setPartition(InjectedPartition partition) {
         var started = running();
-        started.context.partition(partition);
+        started.partition(partition);
         loop.execute(() -> {
             started.handshakes.closeIgnored();
             started.endpoints.retry();
@@ -264,7 +250,7 @@ public final class NettyTransport implements Transport {
     public void close() {
         var started = running;
         if (started != null) {
-            started.context.close();
+            started.close();
         }
         loop.execute(() -> {
             Channels.close(server);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state shared by the components of one transport: settings, identity, event loop, counters and receiver. */
+/** The state shared by the components of one transport: settings, identity, event loop, connections and counters. */
 final class TransportContext {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
 
@@ -27,6 +27,9 @@ final class TransportContext {
     final TransportCounters counters;
     final ClusterIdentity identity;
     final RateLimitedLog complaints;
+    final Endpoints endpoints = new Endpoints(this);
+    final PendingHandshakes handshakes = new PendingHandshakes(this);
+    final AcceptedConnections admitted;
     private final Transport.Receiver receiver;
     private volatile InjectedPartition partition = InjectedPartition.NONE;
     private volatile boolean closed;
@@ -52,6 +55,7 @@ final class TransportContext {
         this.receiver = receiver;
         this.loop = loop;
         complaints = new RateLimitedLog(settings.name());
+        admitted = new AcceptedConnections(settings.maxNodesPerHost());
     }
 
     InjectedPartition partition() {

@@ -27,7 +27,7 @@ class EndpointsTest {
     private final TransportCounters counters = new TransportCounters();
     private final Queue<NodeAddress> refusing = new ConcurrentLinkedQueue<>();
     private final TransportContext shared = shared();
-    private final Endpoints links = new Endpoints(shared);
+    private final Endpoints links = shared.endpoints;
 
     private TransportContext shared() {
         var settings = TransportSettings.builder("test", new NodeAddress("127.0.0.1", 0))
