@@ -49,7 +49,7 @@ final class Endpoint implements Runnable {
     Endpoint(TransportContext transport, NodeAddress address) {
         this.transport = transport;
         this.address = address;
-        outgoing = new SendQueues(transport.settings, transport.counters);
+        outgoing = new SendQueues(transport.counters);
         backoff = new ExponentialBackoff(transport.settings.minBackoff(), transport.settings.maxBackoff());
     }
 

@@ -17,15 +17,22 @@ final class SendQueues {
     /** Frames up to this size are copied into the batch, because one large write is cheaper than many small ones. */
     private static final int MAX_COPIED_BYTES = 8 * 1024;
 
+    /**
+     * The capacity of a lane, which must hold at least two frames. If too small, bursts are dropped and retransmitted;
+     * if too large, a slow peer uses more memory.
+     */
+    private static final int LANE_BYTES = 4 * 1024 * 1024;
+
+    private static final int CONTROL_LANE_BYTES = 1024 * 1024;
+
     private final List<LaneQueue> lanes;
     private final LaneScheduler scheduler;
     private final TransportCounters counters;
 
-    SendQueues(TransportSettings settings, TransportCounters counters) {
+    SendQueues(TransportCounters counters) {
         this.counters = counters;
         lanes = Lane.BY_NUMBER.stream()
-                .map(lane ->
-                        new LaneQueue(lane, lane == Lane.CONTROL ? settings.controlLaneBytes() : settings.laneBytes()))
+                .map(lane -> new LaneQueue(lane, lane == Lane.CONTROL ? CONTROL_LANE_BYTES : LANE_BYTES))
                 .toList();
         scheduler = new LaneScheduler(lanes.getFirst(), lanes.subList(1, lanes.size()));
     }

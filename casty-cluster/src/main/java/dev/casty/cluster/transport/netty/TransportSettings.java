@@ -1,7 +1,6 @@
 package dev.casty.cluster.transport.netty;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.tls.TransportSecurity;
 import io.netty.buffer.ByteBufUtil;
@@ -30,9 +29,6 @@ import java.util.Set;
  * @param maxBackoff the longest delay, and thus how long finding a restarted node may take; 5 s by default
  * @param idleTimeout the read-idle time after which a connection is closed, and three times the heartbeat interval; 10 s by
  *     default. If too short, GC pauses close connections; if too long, dead connections are replaced late
- * @param laneBytes the queue capacity per lane and peer; 4 MiB by default, at least 512 KiB. If too small, bursts are
- *     dropped and retransmitted; if too large, a slow peer uses more memory
- * @param controlLaneBytes the capacity of {@code Lane.CONTROL}; 1 MiB by default
  * @param security the security mode; plaintext on loopback only by default
  */
 public record TransportSettings(
@@ -46,10 +42,7 @@ public record TransportSettings(
         Duration minBackoff,
         Duration maxBackoff,
         Duration idleTimeout,
-        int laneBytes,
-        int controlLaneBytes,
         TransportSecurity security) {
-    private static final int MIN_LANE_BYTES = 2 * Transport.MAX_FRAME;
 
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
 
@@ -86,10 +79,6 @@ public record TransportSettings(
         if (maxNodesPerHost < 1) {
             throw new IllegalArgumentException("maxNodesPerHost must be at least 1, but was " + maxNodesPerHost);
         }
-        if (laneBytes < MIN_LANE_BYTES || controlLaneBytes < MIN_LANE_BYTES) {
-            throw new IllegalArgumentException("a lane's capacity must be at least " + MIN_LANE_BYTES
-                    + " bytes, but was " + Math.min(laneBytes, controlLaneBytes));
-        }
     }
 
     /** Whether a host stands for all addresses of the machine. */
@@ -105,8 +94,6 @@ public record TransportSettings(
     /** A builder for {@link TransportSettings}, which documents each setting. */
     public static final class Builder {
         private static final String NAME = "casty";
-        private static final int LANE_BYTES = 4 * 1024 * 1024;
-        private static final int CONTROL_LANE_BYTES = 1024 * 1024;
 
         private final String clusterId;
         private final NodeAddress bind;
@@ -179,8 +166,6 @@ public record TransportSettings(
                     minBackoff,
                     maxBackoff,
                     idleTimeout,
-                    LANE_BYTES,
-                    CONTROL_LANE_BYTES,
                     security);
         }
     }

@@ -3,7 +3,6 @@ package dev.casty.cluster.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.Transport;
@@ -22,11 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LeakCheck.class)
 @Slow
 class SendQueuesTest {
-    private static final TransportSettings SETTINGS =
-            TransportSettings.builder("test", new NodeAddress("127.0.0.1", 0)).build();
 
     private final TransportCounters counters = new TransportCounters();
-    private final SendQueues outgoing = new SendQueues(SETTINGS, counters);
+    private final SendQueues outgoing = new SendQueues(counters);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ByteBuf wire = Unpooled.buffer();
 
