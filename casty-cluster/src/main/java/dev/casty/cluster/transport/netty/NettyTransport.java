@@ -23,6 +23,7 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -48,7 +49,7 @@ public final class NettyTransport implements Transport {
     private final MultiThreadIoEventLoopGroup threads;
     private final EventLoop eventLoop;
     private final NettyLoop loop;
-    private final BlockingTasks blockingTasks;
+    private final ExecutorService blockingTasks;
     private final @Nullable Tls tls;
     private final TransportCounters counters = new TransportCounters();
     private final ClusterIdentity identity = new ClusterIdentity();
@@ -65,7 +66,7 @@ public final class NettyTransport implements Transport {
         loop = new NettyLoop(eventLoop);
         blockingTasks = BlockingTasks.of(settings.name() + "-io-errand", BLOCKING_THREADS);
         threads.terminationFuture().addListener(ended -> {
-            blockingTasks.close();
+            blockingTasks.shutdownNow();
             if (tls != null) {
                 tls.close();
             }

@@ -1,7 +1,6 @@
 package dev.casty.cluster.transport.netty;
 
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.transport.BlockingTasks;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.Transport;
@@ -9,6 +8,7 @@ import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.cluster.transport.tls.Tls;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +21,7 @@ final class TransportContext {
     final TransportSettings settings;
     final EventLoop eventLoop;
     final NettyLoop loop;
-    final BlockingTasks blockingTasks;
+    final ExecutorService blockingTasks;
     final Peer self;
     final @Nullable Tls tls;
     final TransportCounters counters;
@@ -39,7 +39,7 @@ final class TransportContext {
             TransportSettings settings,
             EventLoop eventLoop,
             NettyLoop loop,
-            BlockingTasks blockingTasks,
+            ExecutorService blockingTasks,
             @Nullable Tls tls,
             TransportCounters counters,
             ClusterIdentity identity,

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public final class Tls {
     private final @Nullable ReloadingContexts files;
 
     /** Runs the handshakes' cryptography and trust decisions, which would stall the event loop. */
-    private final BlockingTasks blockingTasks;
+    private final ExecutorService blockingTasks;
 
     private Tls(String node, int maxHandshakes, Supplier<TlsContexts> contexts, @Nullable ReloadingContexts files) {
         this.contexts = contexts;
@@ -80,6 +81,6 @@ public final class Tls {
     }
 
     public void close() {
-        blockingTasks.close();
+        blockingTasks.shutdownNow();
     }
 }
