@@ -52,7 +52,7 @@ class ArchitectureTest {
             entry("lease", Set.of("authority", "transport", "wire")),
             entry("shard", Set.of(API, "wire")),
             entry("transport.handshake", Set.of(API, "membership", "transport")),
-            entry("transport.tls", Set.of("transport")),
+            entry("transport.tls", Set.of("certificates", "transport")),
             entry("view", Set.of(API, "membership", "transport", "wire")),
             entry("link", Set.of(API, "membership", "session", "transport", "view", "wire")),
             entry("ownership", Set.of(API, "authority", "lease", "shard", "transport", "wire")),

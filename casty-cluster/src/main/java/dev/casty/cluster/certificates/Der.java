@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.stream.Stream;
 
 /** Encodes ASN.1 values by the Distinguished Encoding Rules (X.690), each as a tag, a length and its content. */
-final class Der {
+public final class Der {
     static final byte[] TRUE = value(0x01, new byte[] {(byte) 0xff});
 
     private static final int CONTEXT = 0x80;
@@ -24,7 +24,7 @@ final class Der {
 
     private Der() {}
 
-    static byte[] sequence(byte[]... parts) {
+    public static byte[] sequence(byte[]... parts) {
         return value(0x30, parts);
     }
 
@@ -36,7 +36,7 @@ final class Der {
         return value(0x31, only);
     }
 
-    static byte[] integer(BigInteger number) {
+    public static byte[] integer(BigInteger number) {
         return value(0x02, number.toByteArray());
     }
 
@@ -45,7 +45,7 @@ final class Der {
         return value(0x03, new byte[] {(byte) unused}, content);
     }
 
-    static byte[] octets(byte[] content) {
+    public static byte[] octets(byte[] content) {
         return value(0x04, content);
     }
 

@@ -3,14 +3,14 @@ package dev.casty.cluster.certificates;
 import java.util.Base64;
 
 /** Encodes and decodes the PEM text format (RFC 7468). */
-final class Pem {
-    static final String KEY = "PRIVATE KEY";
+public final class Pem {
+    public static final String KEY = "PRIVATE KEY";
 
     private static final int LINE = 64;
 
     private Pem() {}
 
-    static String write(String kind, byte[] content) {
+    public static String write(String kind, byte[] content) {
         var lines = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content);
         return begin(kind) + lines + "\n" + end(kind);
     }

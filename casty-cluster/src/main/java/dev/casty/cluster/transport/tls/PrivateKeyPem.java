@@ -1,7 +1,9 @@
 package dev.casty.cluster.transport.tls;
 
-import java.io.ByteArrayOutputStream;
+import dev.casty.cluster.certificates.Der;
+import dev.casty.cluster.certificates.Pem;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +27,6 @@ final class PrivateKeyPem {
     /** The tag of the curve in an RFC 5915 key. */
     private static final int PARAMETERS = 0xa0;
 
-    private static final byte[] VERSION_0 = {INTEGER, 1, 0};
     /** The OID 1.2.840.113549.1.1.1, with null parameters. */
     private static final byte[] RSA = {6, 9, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 1, 1, 1, 5, 0};
     /** The OID 1.2.840.10045.2.1, which is followed by the curve. */
@@ -63,10 +64,10 @@ final class PrivateKeyPem {
         }
         return switch (kind) {
             case "PRIVATE KEY" -> pem;
-            case "RSA PRIVATE KEY" -> pkcs8(RSA, decode(content));
+            case "RSA PRIVATE KEY" -> pkcs8(Der.sequence(RSA), decode(content));
             case "EC PRIVATE KEY" -> {
                 var key = decode(content);
-                yield pkcs8(join(ELLIPTIC_CURVE, curveOf(key)), key);
+                yield pkcs8(Der.sequence(ELLIPTIC_CURVE, curveOf(key)), key);
             }
             default ->
                 throw new UnusableKeyException("the key has the unsupported format \"" + kind + "\"; " + TO_PKCS8);
@@ -82,10 +83,9 @@ final class PrivateKeyPem {
     }
 
     private static byte[] pkcs8(byte[] algorithm, byte[] key) {
-        var content = value(SEQUENCE, join(VERSION_0, value(SEQUENCE, algorithm), value(OCTETS, key)));
-        var text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        return ("-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n")
-                .getBytes(StandardCharsets.ISO_8859_1);
+        var version = Der.integer(BigInteger.ZERO);
+        var content = Der.sequence(version, algorithm, Der.octets(key));
+        return Pem.write(Pem.KEY, content).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the curve's identifier, which follows the version and the private value. */
@@ -118,21 +118,5 @@ final class PrivateKeyPem {
         var content = in.duplicate().limit(end);
         in.position(end);
         return content;
-    }
-
-    private static byte[] value(int tag, byte[] content) {
-        int length = content.length;
-        byte[] head = length < 0x80
-                ? new byte[] {(byte) tag, (byte) length}
-                : new byte[] {(byte) tag, (byte) 0x83, (byte) (length >> 16), (byte) (length >> 8), (byte) length};
-        return join(head, content);
-    }
-
-    private static byte[] join(byte[]... parts) {
-        var out = new ByteArrayOutputStream();
-        for (var part : parts) {
-            out.writeBytes(part);
-        }
-        return out.toByteArray();
     }
 }
