@@ -13,19 +13,16 @@ final class RetransmitQueue {
     private static final int WINDOW_BYTES = 4 * 1024 * 1024;
 
     private final Deque<Chunk> sent = new ArrayDeque<>();
-    private final Deque<QueuedChunk> waiting = new ArrayDeque<>();
+    private final Deque<Chunk> waiting = new ArrayDeque<>();
     private long lastNumber;
     private long sentBytes;
 
-    /** A chunk that has no sequence number yet. {@code startsItem} is true if it starts at an item boundary. */
-    private record QueuedChunk(ByteBuf bytes, boolean startsItem) {}
-
-    /** A chunk in flight. */
+    /** A chunk and its sequence number. {@code startsItem} is true if it starts at an item boundary. */
     record Chunk(long number, ByteBuf bytes, boolean startsItem) {}
 
     /** Queues a chunk and takes ownership of it. */
     void add(ByteBuf chunk, boolean startsItem) {
-        waiting.add(new QueuedChunk(chunk, startsItem));
+        waiting.add(new Chunk(++lastNumber, chunk, startsItem));
     }
 
     /** Moves the next chunk into the window and returns it, or returns null if there is none or it doesn't fit. */
@@ -35,11 +32,9 @@ final class RetransmitQueue {
         if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW_BYTES) {
             return null;
         }
-        waiting.remove();
-        var chunk = new Chunk(++lastNumber, first.bytes(), first.startsItem());
-        sent.add(chunk);
+        sent.add(waiting.remove());
         sentBytes += first.bytes().readableBytes();
-        return chunk;
+        return first;
     }
 
     /** Returns the chunks in flight, oldest first. */
@@ -65,8 +60,7 @@ final class RetransmitQueue {
 
     /** Removes all unacknowledged chunks, and hands those from the first item boundary on to the caller, in order. */
     List<ByteBuf> abandon() {
-        var all = new ArrayList<QueuedChunk>();
-        sent.forEach(each -> all.add(new QueuedChunk(each.bytes(), each.startsItem())));
+        var all = new ArrayList<>(sent);
         all.addAll(waiting);
         sent.clear();
         waiting.clear();
