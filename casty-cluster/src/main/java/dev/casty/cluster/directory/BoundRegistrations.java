@@ -58,31 +58,26 @@ final class BoundRegistrations {
         }
     }
 
-    private BoundRegistrations(OpenJournal journal, Loop loop, Peer self, Predicate<String> isKnown) {
-        this.journal = journal;
-        this.loop = loop;
-        this.self = self;
-        this.isKnown = isKnown;
-    }
-
     /**
      * Recovers the registrations from a journal. Blocks while reading.
      *
      * @param loop the event loop for all later work
      * @param isKnown whether the directory still knows a name, in which case its tombstone is kept
      */
-    static BoundRegistrations open(OpenJournal journal, Loop loop, Peer self, Predicate<String> isKnown) {
-        var bindings = new BoundRegistrations(journal, loop, self, isKnown);
+    BoundRegistrations(OpenJournal journal, Loop loop, Peer self, Predicate<String> isKnown) {
+        this.journal = journal;
+        this.loop = loop;
+        this.self = self;
+        this.isKnown = isKnown;
         var keys = journal.keys();
         var moved = new ArrayList<Registration>();
-        for (var bucket : bindings.buckets) {
+        for (var bucket : buckets) {
             if (keys.contains(bucket.key)) {
-                bindings.recover(bucket, moved);
+                recover(bucket, moved);
             }
         }
         // The states are in this journal, even if the node had another address when it wrote them.
-        moved.forEach(each -> bindings.persist(each.next(self, each.state())));
-        return bindings;
+        moved.forEach(each -> persist(each.next(self, each.state())));
     }
 
     private void recover(Bucket bucket, List<Registration> moved) {

@@ -67,7 +67,7 @@ public final class Registrar {
 
     /** Recovers the registrations in a journal. Blocks, and must be called once, before any other method. */
     public void recover(OpenJournal journal) {
-        var known = BoundRegistrations.open(
+        var known = new BoundRegistrations(
                 journal, loop, self, name -> directory.find(name).isPresent());
         known.all().forEach(each -> directory.merge(each, loop.nanoTime()));
         bindings = known;

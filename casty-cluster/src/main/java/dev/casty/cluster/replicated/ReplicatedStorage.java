@@ -104,7 +104,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 storage,
                 actors -> newActorJournal(actors, storage.wakesActors()));
         var storages = services.storages();
-        replicaStore = ReplicaStore.open(journal, loop, ShardedEntry::wakeMillis, services.waker()::onStateChanged);
+        replicaStore = new ReplicaStore(journal, loop, ShardedEntry::wakeMillis, services.waker()::onStateChanged);
 
         // Coordination.
         embeddedAuthority =
@@ -119,7 +119,7 @@ public final class ReplicatedStorage implements ShardStorage {
         staleCheck = new StaleJournalCheck(storageId, journal, loop, coordination, name);
 
         // Replication.
-        versions = VersionStore.open(journal, loop, services.waker()::onStateChanged);
+        versions = new VersionStore(journal, loop, services.waker()::onStateChanged);
         quorums = new QuorumReplication(services.coordinated(), replicaStore);
         eventual = new EventualReplication(
                 storageId,

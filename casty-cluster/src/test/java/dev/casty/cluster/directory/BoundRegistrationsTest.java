@@ -25,7 +25,7 @@ class BoundRegistrationsTest {
     private final SimulatedLoop loop = new SimulatedLoop(agenda);
 
     private BoundRegistrations open(OpenJournal journal, Peer self) {
-        return BoundRegistrations.open(journal, loop, self, name -> false);
+        return new BoundRegistrations(journal, loop, self, name -> false);
     }
 
     private static Registration registration(String name, Peer host, long version, State state) {

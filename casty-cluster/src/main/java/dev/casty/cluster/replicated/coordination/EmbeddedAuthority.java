@@ -99,8 +99,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
         this.transport = transport;
         this.journal = journal;
         loop = transport.loop();
-        acceptor = Acceptor.open(journal, loop);
-        voterConfigs = VoterConfigStore.open(journal, loop);
+        acceptor = new Acceptor(journal, loop);
+        voterConfigs = new VoterConfigStore(journal, loop);
         var voters = VoterConfigStore.readNewest(journal);
         transport.identity().setBootstrapId(voters.bootstrapId());
         var roster = StorageRoster.of(Acceptor.highestAccepted(List.of(journal::read), StorageRoster.REGISTER));
@@ -145,8 +145,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
                 : founders.stream().filter(transport::isLocal).findFirst().orElse(self.address());
         var known = voterConfigs.newest();
         var notYet = "the founders " + founders + " have not all met yet";
-        var created = VoterBootstrap.open(
-                founders, ownAddress, storageId, known, journal, loop, new VoterBootstrap.Effects() {
+        var created =
+                new VoterBootstrap(founders, ownAddress, storageId, known, journal, loop, new VoterBootstrap.Effects() {
                     @Override
                     public void send(NodeAddress founder, BootstrapMessage message) {
                         EmbeddedAuthority.this.send(founder, message);

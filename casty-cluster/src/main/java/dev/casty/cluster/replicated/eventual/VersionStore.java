@@ -74,25 +74,20 @@ public final class VersionStore {
         private volatile boolean lastWriteFailed;
     }
 
-    private VersionStore(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
-        this.journal = journal;
-        this.loop = loop;
-        this.wakeAt = wakeAt;
-    }
-
     /**
      * Loads the replicas from the journal. Blocks.
      *
      * @param wakeAt called with an actor's wake-up time before each of its records is written
      */
-    public static VersionStore open(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
-        var store = new VersionStore(journal, loop, wakeAt);
+    public VersionStore(OpenJournal journal, Loop loop, ObjLongConsumer<String> wakeAt) {
+        this.journal = journal;
+        this.loop = loop;
+        this.wakeAt = wakeAt;
         for (var key : journal.keys()) {
             if (key.startsWith(PREFIX)) {
-                store.add(key.substring(PREFIX.length()), read(journal.read(key)));
+                add(key.substring(PREFIX.length()), read(journal.read(key)));
             }
         }
-        return store;
     }
 
     private static LocalReplica read(Stored stored) {

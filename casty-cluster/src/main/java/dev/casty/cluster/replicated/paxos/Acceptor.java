@@ -72,20 +72,15 @@ public final class Acceptor {
         }
     }
 
-    private Acceptor(OpenJournal journal, Loop loop) {
+    /** Recovers the acceptor's state from the journal. Blocks. */
+    public Acceptor(OpenJournal journal, Loop loop) {
         this.journal = journal;
         this.loop = loop;
-    }
-
-    /** Recovers the acceptor's state from the journal. Blocks. */
-    public static Acceptor open(OpenJournal journal, Loop loop) {
-        var acceptor = new Acceptor(journal, loop);
         for (var key : journal.keys()) {
             if (key.startsWith(PREFIX)) {
-                acceptor.slots.put(key.substring(PREFIX.length()), slotOf(journal.read(key)));
+                slots.put(key.substring(PREFIX.length()), slotOf(journal.read(key)));
             }
         }
-        return acceptor;
     }
 
     private static Slot slotOf(Stored stored) {

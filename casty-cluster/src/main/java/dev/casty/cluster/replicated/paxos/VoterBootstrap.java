@@ -76,24 +76,13 @@ public final class VoterBootstrap {
         void warn(String text);
     }
 
-    private VoterBootstrap(
-            List<NodeAddress> founders, int index, long store, OpenJournal journal, Loop loop, Effects effects) {
-        this.founders = List.copyOf(founders);
-        this.index = index;
-        this.store = store;
-        this.journal = journal;
-        this.loop = loop;
-        this.effects = effects;
-        views = new BootstrapMessage[founders.size()];
-    }
-
     /**
      * Recovers the bootstrap state from the journal. Blocks.
      *
      * @param self this node's address, in the form used by the list of founders
      * @param known the configuration that this node has learned by other means, or {@link VoterConfig#NONE}
      */
-    public static VoterBootstrap open(
+    public VoterBootstrap(
             List<NodeAddress> founders,
             NodeAddress self,
             long store,
@@ -101,16 +90,21 @@ public final class VoterBootstrap {
             OpenJournal journal,
             Loop loop,
             Effects effects) {
-        var bootstrap = new VoterBootstrap(founders, founders.indexOf(self), store, journal, loop, effects);
+        this.founders = List.copyOf(founders);
+        index = founders.indexOf(self);
+        this.store = store;
+        this.journal = journal;
+        this.loop = loop;
+        this.effects = effects;
+        views = new BootstrapMessage[founders.size()];
         var stored = journal.read(KEY);
         if (!stored.entries().isEmpty()) {
             var in = Unpooled.wrappedBuffer(stored.entries().getLast().payload());
-            bootstrap.committed = in.readBoolean();
-            bootstrap.agreedVoters = VoterConfig.readStores(in);
-            bootstrap.recordCount = stored.sequence();
+            committed = in.readBoolean();
+            agreedVoters = VoterConfig.readStores(in);
+            recordCount = stored.sequence();
         }
-        bootstrap.known = known;
-        return bootstrap;
+        this.known = known;
     }
 
     /** Returns the committed bootstrap configuration in a founder's journal, or {@link VoterConfig#NONE}. Blocks. */

@@ -25,21 +25,16 @@ public final class VoterConfigStore {
     /** Whether a write is in progress, or has failed and the record count has not been read back yet. */
     private boolean writing;
 
-    private VoterConfigStore(OpenJournal journal, Loop loop) {
+    /** Recovers the configuration from the journal. Blocks. */
+    public VoterConfigStore(OpenJournal journal, Loop loop) {
         this.journal = journal;
         this.loop = loop;
-    }
-
-    /** Recovers the configuration from the journal. Blocks. */
-    public static VoterConfigStore open(OpenJournal journal, Loop loop) {
-        var configs = new VoterConfigStore(journal, loop);
         var stored = journal.read(KEY);
-        configs.recordCount = stored.sequence();
+        recordCount = stored.sequence();
         if (!stored.entries().isEmpty()) {
-            configs.newest = VoterConfig.read(
+            newest = VoterConfig.read(
                     Unpooled.wrappedBuffer(stored.entries().getLast().payload()));
         }
-        return configs;
     }
 
     /** Returns the newest configuration in a journal, or {@link VoterConfig#NONE}. Blocks. */

@@ -71,14 +71,6 @@ public final class ReplicaStore {
         }
     }
 
-    private ReplicaStore(
-            OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
-        this.journal = journal;
-        this.loop = loop;
-        this.wakeTimes = wakeTimes;
-        this.wakeAt = wakeAt;
-    }
-
     /**
      * Recovers the store from the journal. Blocks.
      *
@@ -86,17 +78,19 @@ public final class ReplicaStore {
      * @param wakeTimes extracts the wake-up time from an actor's last entry
      * @param wakeAt notified of an actor's wake-up time before each of its records is written
      */
-    public static ReplicaStore open(
+    public ReplicaStore(
             OpenJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, ObjLongConsumer<String> wakeAt) {
-        var store = new ReplicaStore(journal, loop, wakeTimes, wakeAt);
+        this.journal = journal;
+        this.loop = loop;
+        this.wakeTimes = wakeTimes;
+        this.wakeAt = wakeAt;
         for (var key : journal.keys()) {
             if (key.startsWith(STATE_PREFIX)) {
-                store.recoverState(key.substring(STATE_PREFIX.length()));
+                recoverState(key.substring(STATE_PREFIX.length()));
             } else if (key.startsWith(EPOCH_PREFIX)) {
-                store.recoverEpoch(key);
+                recoverEpoch(key);
             }
         }
-        return store;
     }
 
     private void recoverState(String key) {

@@ -22,7 +22,7 @@ class VersionStoreTest {
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final Disk disk = new Disk();
-    private final VersionStore store = VersionStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {});
+    private final VersionStore store = new VersionStore(disk, new SimulatedLoop(agenda), (key, millis) -> {});
 
     /** A journal whose disk can be full. */
     private static final class Disk implements OpenJournal {
@@ -64,7 +64,7 @@ class VersionStoreTest {
     }
 
     private VectorVersion written() {
-        return VersionStore.open(disk, new SimulatedLoop(agenda), (key, millis) -> {})
+        return new VersionStore(disk, new SimulatedLoop(agenda), (key, millis) -> {})
                 .getOrCreate(KEY)
                 .current
                 .version();

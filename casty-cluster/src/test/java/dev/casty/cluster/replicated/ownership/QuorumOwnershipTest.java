@@ -101,7 +101,7 @@ class QuorumOwnershipTest {
     }
 
     private ReplicaStore newStore() {
-        return ReplicaStore.open(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
+        return new ReplicaStore(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
     }
 
     private void send(long store, ReplicationMessage message) {

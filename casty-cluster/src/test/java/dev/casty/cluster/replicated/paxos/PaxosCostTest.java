@@ -36,7 +36,7 @@ class PaxosCostTest {
     PaxosCostTest() {
         var stores = new ArrayList<Long>();
         for (long each = 0; each < FOUNDERS; each++) {
-            founders.add(Acceptor.open(new CrashJournal(agenda, random.split()), new SimulatedLoop(agenda)));
+            founders.add(new Acceptor(new CrashJournal(agenda, random.split()), new SimulatedLoop(agenda)));
             stores.add(each);
         }
         config = VoterConfig.of(stores);

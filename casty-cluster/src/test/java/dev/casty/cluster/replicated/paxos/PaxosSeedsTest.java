@@ -116,8 +116,8 @@ class PaxosSeedsTest {
             void start() {
                 up = true;
                 loop = new SimulatedLoop(agenda);
-                acceptor = Acceptor.open(journal, loop);
-                configs = VoterConfigStore.open(journal, loop);
+                acceptor = new Acceptor(journal, loop);
+                configs = new VoterConfigStore(journal, loop);
                 long number = (store + 1000 * ++life) << Integer.SIZE;
                 long timeout = TimeUnit.SECONDS.toNanos(2);
                 Predicate<String> isBulk = any -> reconfigures; // so that both kinds of register are tested

@@ -27,7 +27,7 @@ class ReconfigurationTest {
     private final SimulatedLoop loop = new SimulatedLoop(agenda);
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Acceptor> founders = Stream.generate(
-                    () -> Acceptor.open(new CrashJournal(agenda, random.split()), loop))
+                    () -> new Acceptor(new CrashJournal(agenda, random.split()), loop))
             .limit(3)
             .toList();
     private final Proposer proposer = new Proposer(7, loop, random, SECOND, any -> false, this::ask);

@@ -58,7 +58,7 @@ class VoterBootstrapTest {
             up = true;
             loop = new SimulatedLoop(agenda);
             founded = List.of();
-            bootstrap = VoterBootstrap.open(named, address, store, VoterConfig.NONE, journal, loop, this);
+            bootstrap = new VoterBootstrap(named, address, store, VoterConfig.NONE, journal, loop, this);
             loop.execute(bootstrap::start);
         }
 

@@ -18,7 +18,7 @@ class BackupReplicaTest {
     void aFormerOwnerIsRefusedOnceALaterEpochHasBegun() {
         var scheduler = new VirtualScheduler();
         var shard = new ShardedName(Consistency.QUORUM, 3, "cart").shard();
-        var replica = new BackupReplica(ReplicaStore.open(
+        var replica = new BackupReplica(new ReplicaStore(
                 new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {}));
         var replies = new ArrayList<ReplicationMessage>();
         replica.received(new StartRound(shard, 2, 1), any -> {}, (key, entries) -> true);

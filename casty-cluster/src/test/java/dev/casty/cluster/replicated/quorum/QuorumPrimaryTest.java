@@ -35,7 +35,7 @@ class QuorumPrimaryTest {
     /** The stores that were asked for a state. */
     private final List<Long> asked = new ArrayList<>();
 
-    private final ReplicaStore store = ReplicaStore.open(
+    private final ReplicaStore store = new ReplicaStore(
             new MemoryJournal().open(), new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
     private final QuorumPrimary primary = new QuorumPrimary(
             SHARD,

@@ -128,7 +128,7 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
     }
 
     private ReplicaStore newStore() {
-        return ReplicaStore.open(
+        return new ReplicaStore(
                 new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {});
     }
 
