@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An exception counts as serializable if it survives a round trip unchanged. Local callers get the replacement too,
  * so that behavior doesn't depend on location. Thread-safe.
  */
-final class CauseCodec {
+record CauseCodec(TypeIndex actors, Surroundings addresses, FailureAttributes attributes) {
     /** The maximum length of a cause chain. An exception in the last position is always replaced. */
     private static final int MAX_CHAIN = 8;
 
@@ -31,16 +31,6 @@ final class CauseCodec {
     private static final int PARTS = 3;
 
     private static final ExceptionTypes OWN = ExceptionTypes.STANDARD.with(ClusterExceptions.all());
-
-    private final TypeIndex actors;
-    private final Surroundings addresses;
-    private final FailureAttributes attributes;
-
-    CauseCodec(TypeIndex actors, Surroundings addresses, FailureAttributes attributes) {
-        this.attributes = attributes;
-        this.actors = actors;
-        this.addresses = addresses;
-    }
 
     private @Nullable ExceptionType<?> typeOf(Throwable exception) {
         var own = OWN.of(exception.getClass());

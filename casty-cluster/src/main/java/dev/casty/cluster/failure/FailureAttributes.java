@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Collects and serializes the attributes of a {@link RemoteFailure}. Thread-safe. */
-final class FailureAttributes {
+record FailureAttributes(List<FailureDescriber> describers) {
     /** The wire type of a failure with attributes. A node that doesn't know the name reads the failure without them. */
     static final ExceptionType<RemoteFailure> TYPE =
             new ExceptionType<>(RemoteFailure.class, "dev.casty.cluster.RemoteFailure+attributes", new Codec());
@@ -24,12 +24,6 @@ final class FailureAttributes {
     private static final Logger LOG = LoggerFactory.getLogger(FailureAttributes.class);
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_CHARS = 2000;
-
-    private final List<FailureDescriber> describers;
-
-    FailureAttributes(List<FailureDescriber> describers) {
-        this.describers = describers;
-    }
 
     static List<FailureDescriber> installedDescribers() {
         return ServiceLoader.load(FailureDescriber.class).stream()

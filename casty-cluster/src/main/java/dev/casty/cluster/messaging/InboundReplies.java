@@ -15,22 +15,8 @@ import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 
 /** Deserializes replies and failures from other nodes and completes the local asks. Event loop only. */
-public final class InboundReplies {
-    private final PendingAsks pending;
-    private final ExportTable exports;
-    private final Addresses addresses;
-    private final HostedSystem events;
-    private final AskFailures failures;
-
-    public InboundReplies(
-            PendingAsks pending, ExportTable exports, Addresses addresses, HostedSystem events, AskFailures failures) {
-        this.pending = pending;
-        this.exports = exports;
-        this.addresses = addresses;
-        this.events = events;
-        this.failures = failures;
-    }
-
+public record InboundReplies(
+        PendingAsks pending, ExportTable exports, Addresses addresses, HostedSystem events, AskFailures failures) {
     public void reply(PeerLink from, ByteBuf payload) {
         long number = readVarint(payload);
         from.types().readSignature(payload);

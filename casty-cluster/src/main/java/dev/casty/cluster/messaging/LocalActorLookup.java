@@ -10,32 +10,19 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the address in an incoming item to an actor on this node. Confined to the event loop. */
-public final class LocalActorLookup {
-    private final ExportTable exports;
-    private final HostedActors registered;
-    private final HostedActors sharded;
-    private final Function<HostedActor, @Nullable Forwarder> backlogForwarder;
-
-    /**
-     * Creates a lookup over all kinds of local actors.
-     *
-     * @param registered the unsharded clustered actors
-     * @param sharded the sharded actors
-     * @param backlogForwarder returns the forwarder that holds older messages for an actor and must also take new ones,
-     *     or null if they can be delivered directly
-     */
-    public LocalActorLookup(
-            ExportTable exports,
-            HostedActors registered,
-            HostedActors sharded,
-            Function<HostedActor, @Nullable Forwarder> backlogForwarder) {
-        this.exports = exports;
-        this.registered = registered;
-        this.sharded = sharded;
-        this.backlogForwarder = backlogForwarder;
-    }
-
+/**
+ * Resolves the address in an incoming item to an actor on this node. Confined to the event loop.
+ *
+ * @param registered the unsharded clustered actors
+ * @param sharded the sharded actors
+ * @param backlogForwarder returns the forwarder that holds older messages for an actor and must also take new ones, or
+ *     null if they can be delivered directly
+ */
+public record LocalActorLookup(
+        ExportTable exports,
+        HostedActors registered,
+        HostedActors sharded,
+        Function<HostedActor, @Nullable Forwarder> backlogForwarder) {
     HostedActors hosted(String name) {
         return ShardedName.isKey(name) ? sharded : registered;
     }

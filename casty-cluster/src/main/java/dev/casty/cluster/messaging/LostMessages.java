@@ -17,15 +17,7 @@ import java.util.Objects;
  * Publishes dead letters for one-way messages that were in flight when their node was declared dead. Asks fail through
  * {@link PendingAsks} instead.
  */
-public final class LostMessages {
-    private final Addresses addresses;
-    private final HostedSystem events;
-
-    public LostMessages(Addresses addresses, HostedSystem events) {
-        this.addresses = addresses;
-        this.events = events;
-    }
-
+public record LostMessages(Addresses addresses, HostedSystem events) {
     public void lost(PeerLink link, ByteBuf item) {
         int kind = readByte(item);
         if (kind == ItemKind.TELL || kind == ItemKind.KEYED_TELL) {

@@ -22,22 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes messages and asks for remote actors and sends them, on the sender's thread. */
-public final class OutboundMessages {
-    private final PendingAsks pending;
-    private final Addresses addresses;
-    private final MessageLimits limits;
-    private final ReplyOrder order;
-    private final HostedSystem local;
-
-    public OutboundMessages(
-            PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order, HostedSystem local) {
-        this.local = local;
-        this.order = order;
-        this.pending = pending;
-        this.addresses = addresses;
-        this.limits = limits;
-    }
-
+public record OutboundMessages(
+        PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order, HostedSystem local) {
     /**
      * Sends a message. Returns false if the node is declared dead.
      *

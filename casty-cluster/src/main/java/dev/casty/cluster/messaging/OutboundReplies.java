@@ -15,29 +15,8 @@ import dev.casty.spi.Addresses;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes replies and failures and sends them to callers on other nodes. Thread-safe. */
-public final class OutboundReplies {
-    private final Loop loop;
-    private final Addresses addresses;
-    private final MessageLimits limits;
-    private final HostedSystem local;
-    private final AskFailures failures;
-
-    public OutboundReplies(
-            Loop loop, Addresses addresses, MessageLimits limits, HostedSystem local, AskFailures failures) {
-        this.loop = loop;
-        this.addresses = addresses;
-        this.limits = limits;
-        this.local = local;
-        this.failures = failures;
-    }
-
-    Loop loop() {
-        return loop;
-    }
-
-    HostedSystem local() {
-        return local;
-    }
+public record OutboundReplies(
+        Loop loop, Addresses addresses, MessageLimits limits, HostedSystem local, AskFailures failures) {
 
     /**
      * Sends the reply to a remote ask.

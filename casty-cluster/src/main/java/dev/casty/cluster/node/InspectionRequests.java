@@ -15,23 +15,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Sends inspection requests, such as the dashboard's, to other nodes, and answers theirs. Thread-safe. */
-final class InspectionRequests implements OtherNodes {
+/**
+ * Sends inspection requests, such as the dashboard's, to other nodes, and answers theirs. Thread-safe.
+ *
+ * @param callbacks runs the request handler and completes responses, because user code must not run on the loop
+ */
+record InspectionRequests(MembershipView view, PeerRequests requests, Executor callbacks, MessageLimits limits)
+        implements OtherNodes {
     private static final int MAX_REQUEST_BYTES = 16 * 1024;
     private static final long TIMEOUT_SECONDS = 5;
-
-    private final MembershipView view;
-    private final PeerRequests requests;
-    private final Executor callbacks;
-    private final MessageLimits limits;
-
-    /** {@code callbacks} runs the request handler and completes responses, because user code must not run on the loop. */
-    InspectionRequests(MembershipView view, PeerRequests requests, Executor callbacks, MessageLimits limits) {
-        this.view = view;
-        this.requests = requests;
-        this.callbacks = callbacks;
-        this.limits = limits;
-    }
 
     @Override
     public void answer(Function<String, String> handler) {
