@@ -25,7 +25,6 @@ import dev.casty.cluster.replicated.keys.ReplicatedKeys;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.replicated.quorum.ReplicaStore;
-import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardContext;
@@ -232,11 +231,6 @@ public final class ReplicatedStorage implements ShardStorage {
     @Override
     public HostingStrategy strategyOf(Consistency level) {
         return level == Consistency.ONE ? eventual : services.coordinated();
-    }
-
-    @Override
-    public ScopeCheck creationCheck() {
-        return services.scopeCheck();
     }
 
     @Override

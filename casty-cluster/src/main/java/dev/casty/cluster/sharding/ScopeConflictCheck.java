@@ -114,18 +114,16 @@ public final class ScopeConflictCheck implements ScopeCheck {
             var late = new HashSet<>(query.missing());
             late.remove(self);
             unresponsive.addAll(late);
-            late.forEach(each -> skipPeer(requestId, query, each));
-        }
-    }
-
-    private void skipPeer(long requestId, PendingQuery query, Peer peer) {
-        if (query.missing().remove(peer) && query.missing().isEmpty() && queries.remove(requestId, query)) {
-            query.callback().accept(null);
+            late.forEach(each -> stopWaitingFor(requestId, each, null));
         }
     }
 
     private void onResponse(long requestId, Peer responder, @Nullable String found) {
         unresponsive.remove(responder);
+        stopWaitingFor(requestId, responder, found);
+    }
+
+    private void stopWaitingFor(long requestId, Peer responder, @Nullable String found) {
         var query = queries.get(requestId);
         if (query == null || !query.missing().remove(responder)) {
             return;

@@ -137,7 +137,11 @@ public final class ShardServices implements ResidentSpecs {
     }
 
     private void checkCreation(String path, EncodedSpec spec, Consumer<@Nullable Supplier<AskException>> done) {
-        storage.creationCheck().check(path, spec, done);
+        if (storage.sharesJournal()) {
+            done.accept(null); // a read has already looked under every key of the name
+        } else {
+            scopeCheck.check(path, spec, done);
+        }
     }
 
     /** See {@link HostingStrategy#residence}. */

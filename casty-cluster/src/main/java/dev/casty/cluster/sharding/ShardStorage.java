@@ -2,7 +2,6 @@ package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.HostingStrategy;
-import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
@@ -46,9 +45,6 @@ public interface ShardStorage {
     default HostingStrategy strategyOf(Consistency level) {
         return services().coordinated();
     }
-
-    /** Returns the check that an actor must pass before it is created with empty state. */
-    ScopeCheck creationCheck();
 
     /** Returns the storage's side of the protocol between nodes. Thread-safe. */
     StoragePeers peers();

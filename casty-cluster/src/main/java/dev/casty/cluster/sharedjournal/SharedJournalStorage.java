@@ -9,7 +9,6 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AuthorityReader;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
-import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardContext;
@@ -100,11 +99,6 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
     }
 
     // ---- states
-
-    @Override
-    public ScopeCheck creationCheck() {
-        return (path, spec, done) -> done.accept(null); // a read has already looked under every key of the name
-    }
 
     @Override
     public OpenJournal journal() {
