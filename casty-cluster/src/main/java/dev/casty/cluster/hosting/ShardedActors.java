@@ -180,7 +180,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
         return resident == null ? spec : specOf(resident);
     }
 
-    /** Implements {@link ResidentSpecs#specOf(String, Entry.Kind, byte[])}. A keyed actor's only argument is its key, which is kept. */
+    /** Implements {@link ResidentActors#specOf(String, Entry.Kind, byte[])}. A keyed actor's only argument is its key, which is kept. */
     public @Nullable EncodedSpec spec(String key, Entry.Kind kind, byte[] payload) {
         var spec = spec(key);
         var resident = kind == Entry.Kind.SNAPSHOT ? residents.get(key) : null;

@@ -147,9 +147,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 context.loop(),
                 limit,
                 wakesActors,
-                context.closing(),
-                actors::onDeletion,
-                actors::retire);
+                context.closing());
     }
 
     private OwnershipService createOwners(Authority authority) {

@@ -4,7 +4,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.OwnerHints;
-import dev.casty.cluster.hosting.ResidentSpecs;
+import dev.casty.cluster.hosting.ResidentActors;
 import dev.casty.cluster.hosting.ShardActivator;
 import dev.casty.cluster.hosting.ShardedActorLocator;
 import dev.casty.cluster.hosting.ShardedActors;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Creates, starts and stops the components that run a node's sharded actors, whichever {@link ShardStorage} holds their
  * states. Confined to the event loop unless stated otherwise.
  */
-public final class ShardServices implements ResidentSpecs {
+public final class ShardServices implements ResidentActors {
     private final ShardContext context;
     private final ShardStorage storage;
     private final long storageId;
@@ -161,6 +161,7 @@ public final class ShardServices implements ResidentSpecs {
     }
 
     /** See {@link ShardedActors#retire}. */
+    @Override
     public void retire(String key) {
         actors.retire(key);
     }
@@ -173,6 +174,7 @@ public final class ShardServices implements ResidentSpecs {
     }
 
     /** Runs before the deletion is written, and therefore before the handler's reply is sent. */
+    @Override
     public void onDeletion(String key) {
         if (!ShardedName.parse(key).isChild()) {
             invalidateRoutes(key);

@@ -52,10 +52,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
         var loop = context.loop();
         this.authority = new AuthorityReader(authority, loop, context.random());
         states = new SharedStateStore(
-                view.journal(),
-                loop,
-                ShardedEntry::wakeMillis,
-                millis -> services().waker().expect(millis));
+                view.journal(), loop, millis -> services().waker().expect(millis));
         services = new ShardServices(context, this, context.self().uid(), null, view, this::newActorJournal);
         var generations = new GenerationMonitor(
                 states::generation, loop, context.settings().leaseNanos());
@@ -65,13 +62,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
     }
 
     private StateJournal newActorJournal(ShardServices actors) {
-        return new SharedStateJournal(
-                states,
-                shard -> owners.table().ownershipToken(shard),
-                actors,
-                context.closing(),
-                actors::onDeletion,
-                actors::retire);
+        return new SharedStateJournal(states, shard -> owners.table().ownershipToken(shard), actors, context.closing());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.casty.cluster.sharedjournal;
 
 import dev.casty.cluster.hosting.DeferredCreations;
-import dev.casty.cluster.hosting.ResidentSpecs;
+import dev.casty.cluster.hosting.ResidentActors;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class SharedStateJournal implements StateJournal, CommitJournal, StagingJournal {
     private final SharedStateStore states;
     private final Function<Shard, @Nullable Object> ownerships;
-    private final ResidentSpecs specs;
+    private final ResidentActors actors;
     private final BooleanSupplier closing;
-    private final Consumer<String> onDelete;
     private final DeferredCreations creations;
     private final Map<String, ReadStamp> stamps = new ConcurrentHashMap<>();
     /** The actors of a shard share one stamp for as long as it is current. */
@@ -56,16 +54,13 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
     public SharedStateJournal(
             SharedStateStore states,
             Function<Shard, @Nullable Object> ownerships,
-            ResidentSpecs specs,
-            BooleanSupplier closing,
-            Consumer<String> onDelete,
-            Consumer<String> retire) {
+            ResidentActors actors,
+            BooleanSupplier closing) {
         this.states = states;
         this.ownerships = ownerships;
-        this.specs = specs;
+        this.actors = actors;
         this.closing = closing;
-        this.onDelete = onDelete;
-        creations = new DeferredCreations(this::appendCreation, retire);
+        creations = new DeferredCreations(this::appendCreation, actors::retire);
     }
 
     /** Records the current owner of a state, or returns false if that is not this node. */
@@ -96,7 +91,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
     }
 
     private void appendCreation(String key, long sequence, Entry creation, Receipt receipt) {
-        var owner = owner(key, specs.specOf(key), receipt);
+        var owner = owner(key, actors.specOf(key), receipt);
         if (owner != null) {
             owner.append(key, sequence, creation, receipt);
         }
@@ -167,7 +162,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
 
     private void append(String key, long sequence, Entry.Kind kind, EntryContent.Sealed content, Receipt receipt) {
         creations.flush(key);
-        var spec = specs.specOf(key, kind, content.payload());
+        var spec = actors.specOf(key, kind, content.payload());
         var entry = spec == null ? null : frame(key, kind, content, spec);
         var owner = owner(key, spec, receipt);
         if (owner != null && entry != null) {
@@ -177,7 +172,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
 
     private Entry frame(String key, Entry.Kind kind, EntryContent.Sealed content, EncodedSpec spec) {
         if (kind == Entry.Kind.DELETION) {
-            onDelete.accept(key);
+            actors.onDeletion(key);
         }
         // The first change is the whole state, and a snapshot records the spec.
         boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
@@ -190,7 +185,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
         var own = commit.entries().getFirst();
         var key = own.key();
         var content = own.content().sealed();
-        var spec = specs.specOf(key, own.kind(), content.payload());
+        var spec = actors.specOf(key, own.kind(), content.payload());
         var stamp = stamps.get(key);
         var obstacle = obstacle(key, spec, stamp);
         if (obstacle != null) {
@@ -206,7 +201,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
     private void appendDraft(CommitEntry draft, Receipt receipt) {
         var key = draft.key();
         creations.flush(key);
-        var owner = owner(key, specs.specOf(key), receipt);
+        var owner = owner(key, actors.specOf(key), receipt);
         if (owner != null) {
             owner.appendDraft(key, draft.sequence(), draft.content(), receipt);
         }
@@ -286,7 +281,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.specOf(key));
+        return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), actors.specOf(key));
     }
 
     @Override

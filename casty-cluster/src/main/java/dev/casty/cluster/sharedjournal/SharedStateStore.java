@@ -1,5 +1,6 @@
 package dev.casty.cluster.sharedjournal;
 
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Claim;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,6 @@ public final class SharedStateStore {
 
     private final OpenSharedJournal journal;
     private final Loop loop;
-    private final ToLongFunction<Entry> wakeTimes;
     private final LongConsumer wakeAt;
     /**
      * The state that is being passed to a reader, so that an actor which starts from it need not read it again.
@@ -49,14 +48,11 @@ public final class SharedStateStore {
     /**
      * Creates the store for one node.
      *
-     * @param wakeTimes extracts the wake-up time from an actor's last entry
      * @param wakeAt notified of each wake-up time before it is written
      */
-    public SharedStateStore(
-            OpenSharedJournal journal, Loop loop, ToLongFunction<Entry> wakeTimes, LongConsumer wakeAt) {
+    public SharedStateStore(OpenSharedJournal journal, Loop loop, LongConsumer wakeAt) {
         this.journal = journal;
         this.loop = loop;
-        this.wakeTimes = wakeTimes;
         this.wakeAt = wakeAt;
     }
 
@@ -166,7 +162,7 @@ public final class SharedStateStore {
 
     /** Adds the wake-up time to an entry that has its cluster framing, and announces it. */
     CommitEntry toEntry(Claim claim, String key, long sequence, Entry.Kind kind, EntryContent.Sealed framed) {
-        var payload = withTime(wakeTimes.applyAsLong(new Entry(kind, framed.payload())), framed.payload(), framed);
+        var payload = withTime(ShardedEntry.wakeMillis(new Entry(kind, framed.payload())), framed.payload(), framed);
         return new CommitEntry(claim, key, sequence, kind, framed.withPayload(payload));
     }
 

@@ -1,7 +1,7 @@
 package dev.casty.cluster.replicated.journal;
 
 import dev.casty.cluster.hosting.DeferredCreations;
-import dev.casty.cluster.hosting.ResidentSpecs;
+import dev.casty.cluster.hosting.ResidentActors;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.shard.Shard;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedJournal implements StateJournal {
     private final Function<ShardedName, StateReplication> strategies;
-    private final ResidentSpecs specs;
+    private final ResidentActors actors;
     private final Loop loop;
     private final EntryLimit limit;
     private final boolean wakesActors;
     private final BooleanSupplier closing;
-    private final Consumer<String> onDelete;
     private final DeferredCreations creations;
     private final Map<String, Ownership> ownerships = new ConcurrentHashMap<>();
 
@@ -44,26 +42,21 @@ public final class ReplicatedJournal implements StateJournal {
      * Creates the journal of one node.
      *
      * @param wakesActors whether the node's own journal supports wake-ups
-     * @param onDelete called with the key of a state that is about to be deleted
-     * @param retire called with the key of an actor whose creation could not be recorded
      */
     public ReplicatedJournal(
             Function<ShardedName, StateReplication> strategies,
-            ResidentSpecs specs,
+            ResidentActors actors,
             Loop loop,
             EntryLimit limit,
             boolean wakesActors,
-            BooleanSupplier closing,
-            Consumer<String> onDelete,
-            Consumer<String> retire) {
+            BooleanSupplier closing) {
         this.strategies = strategies;
-        this.specs = specs;
+        this.actors = actors;
         this.loop = loop;
         this.limit = limit;
         this.wakesActors = wakesActors;
         this.closing = closing;
-        this.onDelete = onDelete;
-        creations = new DeferredCreations(this::appendCreation, retire);
+        creations = new DeferredCreations(this::appendCreation, actors::retire);
     }
 
     @Override
@@ -126,7 +119,7 @@ public final class ReplicatedJournal implements StateJournal {
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         if (kind == Entry.Kind.DELETION) {
-            onDelete.accept(key);
+            actors.onDeletion(key);
         }
         if (closing.getAsBoolean()) {
             receipt.failed(StateUnavailableException.of(key, "its node is closing, and nothing was written"));
@@ -141,7 +134,7 @@ public final class ReplicatedJournal implements StateJournal {
         var merged = strategy.merging(key);
         creations.flush(key);
         loop.execute(() -> {
-            var spec = specs.specOf(key, kind, payload);
+            var spec = actors.specOf(key, kind, payload);
             var notCreated = creations.failure(key);
             if (notCreated != null) {
                 receipt.failed(notCreated);
@@ -194,7 +187,7 @@ public final class ReplicatedJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(limit.maxBytes(), specs.specOf(key));
+        return ShardedEntry.maxPayloadBytes(limit.maxBytes(), actors.specOf(key));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.casty.cluster.replicated.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.hosting.ResidentSpecs;
+import dev.casty.cluster.hosting.ResidentActors;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.Shard;
@@ -33,11 +33,15 @@ class ReplicatedJournalTest {
             new SimulatedLoop(new VirtualScheduler()),
             new EntryLimit(new MessageLimits(100), () -> List.of(new NodeAddress("older", 7100)), warning -> {}),
             true,
-            () -> closing,
-            key -> {},
-            key -> {});
+            () -> closing);
 
-    private record FixedSpec(EncodedSpec spec) implements ResidentSpecs {
+    private record FixedSpec(EncodedSpec spec) implements ResidentActors {
+        @Override
+        public void onDeletion(String key) {}
+
+        @Override
+        public void retire(String key) {}
+
         @Override
         public EncodedSpec specOf(String key) {
             return spec;

@@ -9,7 +9,6 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Receipt;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
@@ -66,7 +65,7 @@ class FencedPrimaryTest {
     }
 
     private FencedPrimary begin(long epoch) {
-        var states = new SharedStateStore(journal.openShared(), new DirectLoop(), any -> WakeTime.NEVER, any -> {});
+        var states = new SharedStateStore(journal.openShared(), new DirectLoop(), any -> {});
         var owner = new FencedPrimary(CART.shard(), epoch, states, new DirectLoop(), new RecordingEffects());
         owner.start();
         return owner;

@@ -4,8 +4,8 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.journal.Entry;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the specs that a journal stores with the states of this node's actors. Thread-safe. */
-public interface ResidentSpecs {
+/** The actors of this node, as the journal of their states sees them. Thread-safe. */
+public interface ResidentActors {
     /** Returns the spec of an actor, or of its top-level ancestor; null if it does not run here. */
     @Nullable
     EncodedSpec specOf(String key);
@@ -13,4 +13,10 @@ public interface ResidentSpecs {
     /** Like {@link #specOf(String)}, but without the constructor's arguments if the entry is the tombstone of an erased actor. */
     @Nullable
     EncodedSpec specOf(String key, Entry.Kind kind, byte[] payload);
+
+    /** Reports that a state is about to be deleted. */
+    void onDeletion(String key);
+
+    /** Retires an actor whose creation could not be recorded. */
+    void retire(String key);
 }
