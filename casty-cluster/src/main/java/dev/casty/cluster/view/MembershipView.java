@@ -202,19 +202,13 @@ public final class MembershipView implements SwimEffects {
 
     /** Returns the member with this {@linkplain #idOf id}, or null. Thread-safe. */
     public @Nullable Peer memberWithId(String id) {
-        return members.stream()
-                .filter(each -> idOf(each).equals(id))
-                .findFirst()
-                .orElse(null);
+        return byId.get(id);
     }
 
     /** Returns the member at this address, or null. */
     @Nullable
     public Peer liveAt(NodeAddress address) {
-        return members.stream()
-                .filter(each -> each.address().equals(address))
-                .findFirst()
-                .orElse(null);
+        return byId.get(address.toString());
     }
 
     /** Returns the first {@code count} live nodes for a key on the ring, in order of preference. */
