@@ -29,8 +29,6 @@ public final class DirectoryGossip {
     /** The updates that have not been forwarded yet. */
     private final Map<String, Registration> pending = new LinkedHashMap<>();
 
-    private boolean flushScheduled;
-
     DirectoryGossip(PeerLinks links, MembershipView view, Loop loop, RandomGenerator random, int fanout) {
         this.links = links;
         this.view = view;
@@ -41,15 +39,13 @@ public final class DirectoryGossip {
 
     /** Queues a new registration for gossip. */
     void spread(Registration registration) {
-        pending.put(registration.name(), registration);
-        if (!flushScheduled) {
-            flushScheduled = true;
+        if (pending.isEmpty()) {
             loop.schedule(BATCH_NANOS, this::flush);
         }
+        pending.put(registration.name(), registration);
     }
 
     private void flush() {
-        flushScheduled = false;
         var taken = new ArrayList<Registration>();
         var left = pending.values().iterator();
         while (taken.size() < MAX_BATCH && left.hasNext()) {
@@ -60,7 +56,6 @@ public final class DirectoryGossip {
             sendTo(links.to(peer), taken);
         }
         if (!pending.isEmpty()) {
-            flushScheduled = true;
             loop.schedule(BATCH_NANOS, this::flush);
         }
     }
