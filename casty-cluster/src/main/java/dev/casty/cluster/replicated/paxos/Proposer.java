@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -213,18 +214,11 @@ public final class Proposer implements Authority {
     }
 
     private CompletableFuture<Register> startLimited(Operation operation) {
-        loop.execute(() -> limiter.submit(new RoundLimiter.Round() {
-            @Override
-            public CompletableFuture<?> start() {
-                operation.startNanos = loop.nanoTime();
-                return Proposer.this.start(operation);
-            }
-
-            @Override
-            public void expire() {
-                fail(operation);
-            }
-        }));
+        Supplier<CompletableFuture<?>> start = () -> {
+            operation.startNanos = loop.nanoTime();
+            return start(operation);
+        };
+        loop.execute(() -> limiter.submit(start, () -> fail(operation)));
         return operation.done;
     }
 

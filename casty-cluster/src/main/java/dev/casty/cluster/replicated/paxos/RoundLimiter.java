@@ -4,6 +4,7 @@ import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Limits a proposer's concurrent rounds to what the voters' disks can take, like TCP's congestion window. Without a
@@ -24,24 +25,21 @@ final class RoundLimiter {
     private int window = INITIAL_WINDOW;
     private int running;
 
-    /** An operation that waits for the window. */
-    interface Round {
-        /** Starts the operation, and returns a future that completes on the loop. */
-        CompletableFuture<?> start();
-
-        /** Fails the operation, which has not started. */
-        void expire();
-    }
-
-    private record Queued(Round round, long sinceNanos) {}
+    private record Queued(Supplier<CompletableFuture<?>> start, Runnable expire, long sinceNanos) {}
 
     RoundLimiter(Loop loop, long timeoutNanos) {
         this.loop = loop;
         this.timeoutNanos = timeoutNanos;
     }
 
-    void submit(Round round) {
-        queue.add(new Queued(round, loop.nanoTime()));
+    /**
+     * Queues an operation until the window has capacity.
+     *
+     * @param start starts the operation, and returns a future that completes on the loop
+     * @param expire fails the operation, which has not started
+     */
+    void submit(Supplier<CompletableFuture<?>> start, Runnable expire) {
+        queue.add(new Queued(start, expire, loop.nanoTime()));
         startNext();
     }
 
@@ -50,8 +48,8 @@ final class RoundLimiter {
             running++;
             long startNanos = loop.nanoTime();
             var unused = queue.remove()
-                    .round()
                     .start()
+                    .get()
                     .whenComplete((result, failure) -> loop.execute(() -> onDone(startNanos, failure == null)));
         }
     }
@@ -66,7 +64,7 @@ final class RoundLimiter {
         running--;
         // Waiting is worthwhile only while rounds succeed. During an outage, callers must learn of it in time.
         while (!succeeded && !queue.isEmpty() && now - queue.element().sinceNanos() > timeoutNanos / 2) {
-            queue.remove().round().expire();
+            queue.remove().expire().run();
         }
         startNext();
     }
