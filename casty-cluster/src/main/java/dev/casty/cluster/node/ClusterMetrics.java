@@ -8,7 +8,6 @@ import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Collects a node's cluster metrics. Thread-safe. */
@@ -67,9 +66,9 @@ final class ClusterMetrics {
             figures.add(OWNED.of(owners.table().all().size()));
             var quorums = ReplicatedStorage.of(wiring.sharding).flatMap(ReplicatedStorage::ownership);
             figures.add(MISSING.of(quorums.map(QuorumOwnership::missingReplicas).orElse(0.0)));
-            quorums.map(QuorumOwnership::progress).orElse(Map.of()).forEach((node, progress) -> {
-                figures.add(CHANGES.of("replica", node, progress.writes()));
-                figures.add(LAG.of("replica", node, progress.lag()));
+            quorums.map(QuorumOwnership::progress).orElse(List.of()).forEach(each -> {
+                figures.add(CHANGES.of("replica", each.node(), each.changes()));
+                figures.add(LAG.of("replica", each.node(), each.behind()));
             });
             figures.add(LEASE.of(owners.lease().nanosLeft() / NANOS_PER_SECOND));
         }

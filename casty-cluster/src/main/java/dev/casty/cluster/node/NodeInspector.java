@@ -12,7 +12,6 @@ import dev.casty.inspect.ClusterReport;
 import dev.casty.inspect.ClusterReport.Change;
 import dev.casty.inspect.ClusterReport.Member;
 import dev.casty.inspect.ClusterReport.Missing;
-import dev.casty.inspect.ClusterReport.Replica;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.inspect.Operations;
@@ -111,12 +110,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
                 owned.missing().entrySet().stream()
                         .map(each -> new Missing(each.getKey(), each.getValue()))
                         .toList(),
-                owned.progress().entrySet().stream()
-                        .map(each -> new Replica(
-                                each.getKey(),
-                                each.getValue().writes(),
-                                each.getValue().lag()))
-                        .toList(),
+                owned.progress(),
                 changes(owners == null ? List.of() : owners.moves()));
     }
 

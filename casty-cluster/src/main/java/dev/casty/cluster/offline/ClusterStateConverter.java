@@ -214,8 +214,6 @@ final class ClusterStateConverter implements StateConverter {
 
     @Override
     public List<Warning> warnings() {
-        return selector.warnings().entrySet().stream()
-                .map(each -> new Warning(each.getKey(), each.getValue().total, List.copyOf(each.getValue().examples)))
-                .toList();
+        return selector.warnings();
     }
 }

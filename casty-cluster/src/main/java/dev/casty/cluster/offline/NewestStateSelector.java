@@ -12,8 +12,8 @@ import dev.casty.cluster.replicated.versions.VectorVersion.Relation;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.journal.StateConverter.Warning;
 import dev.casty.runtime.storage.journal.StoredStates;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Selects the newest state of an actor from the journals of several stopped nodes, by the same rules as a running
@@ -32,13 +33,7 @@ final class NewestStateSelector {
 
     private final List<StoredStates> journals;
     private final StaleReplicaDetector stale;
-    private final Map<String, Affected> warnings = new TreeMap<>();
-
-    /** The number of actors that a warning applies to, and the first few of them. */
-    static final class Affected {
-        long total;
-        final List<String> examples = new ArrayList<>();
-    }
+    private final Map<String, Warning> warnings = new TreeMap<>();
 
     NewestStateSelector(List<StoredStates> journals) {
         this.journals = journals;
@@ -62,17 +57,16 @@ final class NewestStateSelector {
         return shards;
     }
 
-    /** Returns the warnings about the states selected so far, by their text. */
-    Map<String, Affected> warnings() {
-        return warnings;
+    /** Returns the warnings about the states selected so far, sorted by their text. */
+    List<Warning> warnings() {
+        return List.copyOf(warnings.values());
     }
 
     private void warn(String warning, String path) {
-        var affected = warnings.computeIfAbsent(warning, any -> new Affected());
-        affected.total++;
-        if (affected.examples.size() < MAX_EXAMPLES) {
-            affected.examples.add(path);
-        }
+        var before = warnings.getOrDefault(warning, new Warning(warning, 0, List.of()));
+        var examples =
+                Stream.concat(before.examples().stream(), Stream.of(path)).limit(MAX_EXAMPLES);
+        warnings.put(warning, new Warning(warning, before.count() + 1, examples.toList()));
     }
 
     /** Returns whether an earlier journal has this key, in which case its state has already been selected. */

@@ -103,7 +103,9 @@ class StaleReplicaDetectorTest {
                     entries.addAll(selector.newestReplica(0, key, stored));
                 }
             });
-            return new Copied(entries.size(), List.copyOf(selector.warnings().keySet()));
+            return new Copied(
+                    entries.size(),
+                    selector.warnings().stream().map(each -> each.text()).toList());
         } finally {
             journals.forEach(StoredStates::close);
         }

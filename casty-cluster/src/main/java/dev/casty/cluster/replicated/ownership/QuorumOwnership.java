@@ -16,8 +16,8 @@ import dev.casty.cluster.replicated.quorum.ReplicaStore;
 import dev.casty.cluster.replicated.quorum.ReplicaTraffic;
 import dev.casty.cluster.replicated.quorum.ReplicationMessage;
 import dev.casty.cluster.shard.Shard;
+import dev.casty.inspect.ClusterReport.Replica;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -231,8 +231,8 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
         return known == 0 && (!shards.lease().isHeld() || storesUnavailableShards) ? Double.NaN : known;
     }
 
-    /** Returns the replication progress at the last check, by node name. Thread-safe. */
-    public Map<String, ReplicationLagTracker.Progress> progress() {
+    /** Returns the replication progress at the last check, sorted by node name. Thread-safe. */
+    public List<Replica> progress() {
         return progress.snapshot();
     }
 

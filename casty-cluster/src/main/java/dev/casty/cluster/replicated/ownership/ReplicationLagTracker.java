@@ -3,7 +3,9 @@ package dev.casty.cluster.replicated.ownership;
 import dev.casty.cluster.ownership.OwnedShard;
 import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.shard.Shard;
+import dev.casty.inspect.ClusterReport.Replica;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -16,15 +18,7 @@ public final class ReplicationLagTracker {
     /** The number of writes sent, by storage ID. */
     private final Map<Long, Long> sent = new HashMap<>();
 
-    private volatile Map<String, Progress> snapshot = Map.of();
-
-    /**
-     * The replication progress of one node.
-     *
-     * @param writes the number of writes sent to it since this node started
-     * @param lag the number of writes that it has not acknowledged
-     */
-    public record Progress(long writes, long lag) {}
+    private volatile List<Replica> snapshot = List.of();
 
     ReplicationLagTracker(StoreNetwork network) {
         this.network = network;
@@ -42,14 +36,16 @@ public final class ReplicationLagTracker {
         }
         sent.keySet().removeIf(each -> !lag.containsKey(each) && !network.isLive(each));
         lag.keySet().forEach(each -> sent.putIfAbsent(each, 0L));
-        var named = new TreeMap<String, Progress>();
-        sent.forEach(
-                (store, writes) -> named.put(network.nameOf(store), new Progress(writes, lag.getOrDefault(store, 0L))));
-        snapshot = named;
+        var named = new TreeMap<String, Replica>();
+        sent.forEach((store, writes) -> {
+            var node = network.nameOf(store);
+            named.put(node, new Replica(node, writes, lag.getOrDefault(store, 0L)));
+        });
+        snapshot = List.copyOf(named.values());
     }
 
-    /** Returns the progress at the last update, by node name. Thread-safe. */
-    Map<String, Progress> snapshot() {
+    /** Returns the progress at the last update, sorted by node name. Thread-safe. */
+    List<Replica> snapshot() {
         return snapshot;
     }
 }

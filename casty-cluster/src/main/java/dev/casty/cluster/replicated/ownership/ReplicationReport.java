@@ -1,5 +1,7 @@
 package dev.casty.cluster.replicated.ownership;
 
+import dev.casty.inspect.ClusterReport.Replica;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,10 +11,9 @@ import java.util.Map;
  * @param copies the number of actors of which it stores a replica
  * @param missing the number of owned actors that lack a replica, by node name; the name is empty if there are too few
  *     nodes
- * @param progress the replication progress at the last check, by node name
+ * @param progress the replication progress at the last check, sorted by node name
  */
-public record ReplicationReport(
-        long actors, long copies, Map<String, Long> missing, Map<String, ReplicationLagTracker.Progress> progress) {
+public record ReplicationReport(long actors, long copies, Map<String, Long> missing, List<Replica> progress) {
     /** The report of a node without replicas. */
-    public static final ReplicationReport NONE = new ReplicationReport(0, 0, Map.of(), Map.of());
+    public static final ReplicationReport NONE = new ReplicationReport(0, 0, Map.of(), List.of());
 }
