@@ -13,8 +13,10 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +39,9 @@ final class EventHistory implements AutoCloseable {
     private static final Duration RECURRING_PERIOD = Duration.ofMinutes(10);
 
     private static final Comparator<RecordedEvent> NEWEST_FIRST =
-            Comparator.comparingLong((RecordedEvent each) -> each.time).reversed();
+            Comparator.comparingLong(RecordedEvent::time).reversed();
 
-    private final Map<Kind, Deque<RecordedEvent>> recent = new EnumMap<>(Kind.class);
+    private final Map<Kind, SequencedMap<List<String>, RecordedEvent>> recent = new EnumMap<>(Kind.class);
     /** Event counts per time slot, oldest first. */
     private final Deque<Slot> slots = new ArrayDeque<>();
 
@@ -62,29 +64,17 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    private record Description(String what, String message, String details) {}
+    record Description(String what, String message, String details) {}
 
     /** An event, with the number of its occurrences and the times of the first and the latest. */
-    private static final class RecordedEvent {
-        final Kind kind;
-        final String path;
-        final Description description;
-        final long firstTime;
-        long time;
-        long count = 1;
-
-        RecordedEvent(SystemEvent event, long time) {
-            kind = Kind.of(event);
-            path = event.path();
-            description = describe(event);
-            firstTime = time;
-            this.time = time;
+    record RecordedEvent(Kind kind, String path, Description description, long firstTime, long time, long count) {
+        /** Returns the values that an event shares with its repetitions. */
+        List<String> key() {
+            return List.of(path, description.what, description.message);
         }
 
-        boolean isSameAs(RecordedEvent other) {
-            return path.equals(other.path)
-                    && description.what.equals(other.description.what)
-                    && description.message.equals(other.description.message);
+        RecordedEvent repeatedBy(RecordedEvent next) {
+            return new RecordedEvent(kind, path, description, firstTime, next.time, count + 1);
         }
 
         Map<String, @Nullable Object> toJson() {
@@ -108,8 +98,6 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    record RecurringFailure(String path, String description, String message, long count, long lastMillis) {}
-
     private record Slot(long number, Map<Kind, Long> counts) {
 
         long count(Kind kind) {
@@ -127,22 +115,16 @@ final class EventHistory implements AutoCloseable {
             return; // duplicates the preceding ActorFailed
         }
         // Describing the event runs application code, which must not run under the monitor.
-        store(new RecordedEvent(event, System.currentTimeMillis()));
+        long now = System.currentTimeMillis();
+        store(new RecordedEvent(Kind.of(event), event.path(), describe(event), now, now, 1));
     }
 
     private synchronized void store(RecordedEvent recorded) {
         count(recorded.kind, recorded.time);
-        var sameKind = recent.computeIfAbsent(recorded.kind, any -> new ArrayDeque<>());
-        for (var each : sameKind) {
-            if (each.isSameAs(recorded)) {
-                each.count++;
-                each.time = recorded.time;
-                return;
-            }
-        }
-        sameKind.addFirst(recorded);
+        var sameKind = recent.computeIfAbsent(recorded.kind, any -> new LinkedHashMap<>());
+        sameKind.merge(recorded.key(), recorded, RecordedEvent::repeatedBy);
         if (sameKind.size() > MAX_EVENTS_PER_KIND) {
-            sameKind.removeLast();
+            sameKind.pollFirstEntry();
         }
     }
 
@@ -208,20 +190,18 @@ final class EventHistory implements AutoCloseable {
     }
 
     /** Returns the recent failures that keep recurring, newest first. */
-    synchronized List<RecurringFailure> recurringFailures() {
+    synchronized List<RecordedEvent> recurringFailures() {
         long since = System.currentTimeMillis() - RECURRING_PERIOD.toMillis();
-        return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
+        return recent.getOrDefault(Kind.FAILURE, new LinkedHashMap<>()).reversed().values().stream()
                 .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
                 .sorted(NEWEST_FIRST)
-                .map(each -> new RecurringFailure(
-                        each.path, each.description.what, each.description.message, each.count, each.time))
                 .toList();
     }
 
     /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */
     synchronized List<Map<String, @Nullable Object>> recent(String path) {
         return recent.values().stream()
-                .flatMap(Deque::stream)
+                .flatMap(sameKind -> sameKind.reversed().values().stream())
                 .filter(each -> path.isEmpty() || each.path.equals(path))
                 .sorted(NEWEST_FIRST)
                 .map(RecordedEvent::toJson)

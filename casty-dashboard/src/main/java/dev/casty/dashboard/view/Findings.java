@@ -88,12 +88,13 @@ final class Findings {
         add(ERROR, "stored state can't be read: " + reason, "journal", "");
     }
 
-    Findings failures(List<EventHistory.RecurringFailure> failures) {
+    Findings failures(List<EventHistory.RecordedEvent> failures) {
         failures.stream().limit(MAX_PER_KIND).forEach(each -> {
+            var failure = each.description();
             var text = each.path() + " has failed " + number(each.count()) + " times"
-                    + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.description();
+                    + (failure.message().isEmpty() ? "" : " with " + failure.message()) + ": " + failure.what();
             var finding = add(WARNING, text, "failure", each.path());
-            finding.put("last", each.lastMillis());
+            finding.put("last", each.time());
         });
         return this;
     }
