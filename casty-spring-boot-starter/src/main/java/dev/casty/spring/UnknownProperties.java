@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
  * itself, so it only causes a warning, unless the mode is strict or it is a misspelling that would put state in the
  * wrong place or leave it unprotected. The messages contain no values, which may be passwords.
  */
-final class UnknownProperties {
+record UnknownProperties(CastyProperties properties, Environment environment) {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
 
     private static final Map<String, String> DEFAULTS = Map.of(
@@ -35,14 +35,6 @@ final class UnknownProperties {
             "casty.cluster.keyed-consistency", "quorum",
             "casty.postgres.enabled", "false",
             "casty.postgres.migrate", "true");
-
-    private final CastyProperties properties;
-    private final Environment environment;
-
-    UnknownProperties(CastyProperties properties, Environment environment) {
-        this.properties = properties;
-        this.environment = environment;
-    }
 
     /**
      * Fails or warns.

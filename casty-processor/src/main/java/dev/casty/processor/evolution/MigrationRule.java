@@ -18,18 +18,11 @@ import java.util.stream.Collectors;
 /**
  * Checks each archived version of a state against the migrations. A stored field must be readable by the first
  * migration that takes it or, if none does, by the actor. Migration results are checked without the schema file.
+ *
+ * @param incompatibilities the list to which the rule adds its errors
+ * @param risks the list to which it adds the risks
  */
-final class MigrationRule {
-    private final Evolution evolution;
-    private final List<Violation> incompatibilities;
-    private final List<Violation> risks;
-
-    /** The rule adds its findings to the two lists. */
-    MigrationRule(Evolution evolution, List<Violation> incompatibilities, List<Violation> risks) {
-        this.evolution = evolution;
-        this.incompatibilities = incompatibilities;
-        this.risks = risks;
-    }
+record MigrationRule(Evolution evolution, List<Violation> incompatibilities, List<Violation> risks) {
 
     /** Reports an actor whose version is lower than the one in the file. */
     static Optional<Violation> downgrade(Evolution evolution) {

@@ -39,15 +39,7 @@ import java.util.stream.Stream;
  * {@code CartRef} would be missing and every use of it would be a follow-up error. A valid actor loses only its private
  * constructors.
  */
-final class ErrorRecovery {
-    private final ActorModel actor;
-
-    private final boolean isValid;
-
-    private ErrorRecovery(ActorModel actor, boolean isValid) {
-        this.actor = actor;
-        this.isValid = isValid;
-    }
+record ErrorRecovery(ActorModel actor, boolean isValid) {
 
     static ActorModel of(ActorModel actor, boolean isValid) {
         return new ErrorRecovery(actor, isValid).select();

@@ -29,20 +29,10 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
 /** Reads {@code @Migrate} methods. */
-public final class MigrationReader {
+public record MigrationReader(TypeReader types, MethodReader methods, TypeTableReader table) {
     private static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
     private static final ClassName REVERT = KnownTypes.annotation("Revert");
     private static final ClassName DEFAULTED = KnownTypes.annotation("Defaulted");
-
-    private final TypeReader types;
-    private final MethodReader methods;
-    private final TypeTableReader table;
-
-    MigrationReader(TypeReader types, MethodReader methods, TypeTableReader table) {
-        this.types = types;
-        this.methods = methods;
-        this.table = table;
-    }
 
     /** Returns the migrations that the actor declares, oldest first. */
     List<Migration> read(TypeElement actor, boolean isOfSavedState) {

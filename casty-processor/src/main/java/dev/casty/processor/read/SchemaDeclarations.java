@@ -25,15 +25,8 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /** Looks up what the schema checks need to know about declarations. Types are given by their binary names. */
-public final class SchemaDeclarations {
+public record SchemaDeclarations(Compilation compilation) {
     private static final ClassName COMPARABLE = ClassName.get(Comparable.class);
-
-    private final Compilation compilation;
-
-    /** Creates a lookup for one processing round. */
-    public SchemaDeclarations(Compilation compilation) {
-        this.compilation = compilation;
-    }
 
     /** Returns the class with a binary name, ignoring any type arguments. */
     private Optional<TypeElement> type(String name) {

@@ -19,19 +19,9 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 
 /** Reads an actor's {@code @Supervised} annotation. */
-final class SupervisionReader {
+record SupervisionReader(TypeReader types, TypeElement actor, AnnotationMirror annotation) {
     /** The elements of {@code @Backoff} without a default. The compiler reports them if they are missing. */
     private static final Set<String> REQUIRED = Set.of("initial", "max");
-
-    private final TypeReader types;
-    private final TypeElement actor;
-    private final AnnotationMirror annotation;
-
-    private SupervisionReader(TypeReader types, TypeElement actor, AnnotationMirror annotation) {
-        this.types = types;
-        this.actor = actor;
-        this.annotation = annotation;
-    }
 
     static SupervisionModel read(TypeReader types, TypeElement actor) {
         return Annotations.find(actor, KnownTypes.SUPERVISED)

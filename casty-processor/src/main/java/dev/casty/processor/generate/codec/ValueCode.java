@@ -17,16 +17,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Generates the expressions that serialize and deserialize one value, such as a record component or a field. */
-public final class ValueCode {
+public record ValueCode(CodecTable codecs) {
     /** The default values of the primitive types for which {@code 0} is not the right literal. */
     private static final Map<TypeName, String> EMPTY =
             Map.of(TypeName.BOOLEAN, "false", TypeName.FLOAT, "0f", TypeName.DOUBLE, "0d", TypeName.LONG, "0L");
-
-    private final CodecTable codecs;
-
-    public ValueCode(CodecTable codecs) {
-        this.codecs = codecs;
-    }
 
     // out.packInt(value.x())
     // out.packNullable(value.corners(), Encoding.LIST_OF_POINT)

@@ -15,24 +15,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.lang.model.element.Modifier;
 
-/** Creates the boilerplate that all generated source files share, such as the class header and its annotations. */
-public final class SourceFile {
-    private final Declaration owner;
-    private final Set<String> javaLangNames;
-    private final Set<String> warnings;
-
-    /**
-     * Creates a file for one declaration.
-     *
-     * @param owner the file's originating element
-     * @param javaLangNames the {@code java.lang} names that must be imported explicitly
-     * @param warnings the warnings to suppress
-     */
-    public SourceFile(Declaration owner, Set<String> javaLangNames, Set<String> warnings) {
-        this.owner = owner;
-        this.javaLangNames = javaLangNames;
-        this.warnings = warnings;
-    }
+/**
+ * Creates the boilerplate that all generated source files share, such as the class header and its annotations.
+ *
+ * @param owner the file's originating element
+ * @param javaLangNames the {@code java.lang} names that must be imported explicitly
+ * @param warnings the warnings to suppress
+ */
+public record SourceFile(Declaration owner, Set<String> javaLangNames, Set<String> warnings) {
 
     // @Generated("dev.casty.processor")
     // @SuppressWarnings("deprecation")

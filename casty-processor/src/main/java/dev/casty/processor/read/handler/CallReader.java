@@ -23,26 +23,14 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
-/** Reads an actor's {@code @OnResult} methods and its {@code @RequestRetention}. */
-public final class CallReader {
+/**
+ * Reads an actor's {@code @OnResult} methods and its {@code @RequestRetention}.
+ *
+ * @param receivers reads a called actor without its own calls, because actors may call each other
+ */
+public record CallReader(
+        Compilation compilation, TypeReader types, MethodReader methods, Function<TypeElement, ActorModel> receivers) {
     private static final String DEFAULT_TIME = "24h";
-
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final MethodReader methods;
-    private final Function<TypeElement, ActorModel> receivers;
-
-    /** {@code receivers} reads a called actor without its own calls, because actors may call each other. */
-    public CallReader(
-            Compilation compilation,
-            TypeReader types,
-            MethodReader methods,
-            Function<TypeElement, ActorModel> receivers) {
-        this.compilation = compilation;
-        this.types = types;
-        this.methods = methods;
-        this.receivers = receivers;
-    }
 
     public CallModel read(TypeElement actor, List<Members.Member> members) {
         var results = Members.annotated(members, KnownTypes.ON_RESULT)

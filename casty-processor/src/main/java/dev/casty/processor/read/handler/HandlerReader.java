@@ -26,18 +26,7 @@ import javax.lang.model.type.WildcardType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code @On} methods of one class, before the actor's messages are known. */
-public final class HandlerReader {
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final MethodReader methods;
-    private final RetryReader retries;
-
-    public HandlerReader(Compilation compilation, TypeReader types, MethodReader methods, RetryReader retries) {
-        this.compilation = compilation;
-        this.types = types;
-        this.methods = methods;
-        this.retries = retries;
-    }
+public record HandlerReader(Compilation compilation, TypeReader types, MethodReader methods, RetryReader retries) {
 
     /**
      * A handler as declared, not yet matched with messages.

@@ -11,12 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the hooks among the methods of an actor. */
-public final class HookReader {
-    private final MethodReader methods;
-
-    public HookReader(MethodReader methods) {
-        this.methods = methods;
-    }
+public record HookReader(MethodReader methods) {
 
     public List<Hook> read(List<Members.Member> members) {
         var hooks = new ArrayList<Hook>();

@@ -28,20 +28,12 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeMirror;
 
-/** Reads methods as members of one class, substituting the type arguments that it gives its supertypes. */
-public final class MethodReader {
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final TypeElement type;
-    private final ClassName context;
-
-    /** {@code context} is the generated context class of the actor that {@code type} belongs to. */
-    public MethodReader(Compilation compilation, TypeReader types, TypeElement type, ClassName context) {
-        this.compilation = compilation;
-        this.types = types;
-        this.type = type;
-        this.context = context;
-    }
+/**
+ * Reads methods as members of one class, substituting the type arguments that it gives its supertypes.
+ *
+ * @param context the generated context class of the actor that {@code type} belongs to
+ */
+public record MethodReader(Compilation compilation, TypeReader types, TypeElement type, ClassName context) {
 
     public ExecutableType typeOf(ExecutableElement method) {
         var member = compilation.types().asMemberOf((DeclaredType) type.asType(), method);

@@ -16,18 +16,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 
 /** Determines the reply type of each message, and whether each handler conforms to it. */
-public final class ReplyResolver {
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final TypeTableReader table;
-    private final TypeElement actor;
-
-    public ReplyResolver(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
-        this.compilation = compilation;
-        this.types = types;
-        this.table = table;
-        this.actor = actor;
-    }
+public record ReplyResolver(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
 
     /** A message's reply type and the declaration that determined it. */
     record ResolvedReply(TypeName type, ReplySource source, Visibility visibility) {

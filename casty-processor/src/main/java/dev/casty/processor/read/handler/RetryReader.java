@@ -27,7 +27,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
 /** Reads the {@code @Retry} annotations of one actor's handlers. */
-public final class RetryReader {
+public record RetryReader(Compilation compilation, TypeReader types, TypeElement actor) {
     private static final List<String> ELEMENTS = List.of(
             "maxAttempts",
             RetryModel.INITIAL_BACKOFF,
@@ -35,16 +35,6 @@ public final class RetryReader {
             "multiplier",
             RetryModel.TIME_LIMIT,
             "abortOn");
-
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final TypeElement actor;
-
-    public RetryReader(Compilation compilation, TypeReader types, TypeElement actor) {
-        this.compilation = compilation;
-        this.types = types;
-        this.actor = actor;
-    }
 
     /** Reads the handler's own annotation, or else that of the nearest method it overrides. */
     Optional<RetryModel> read(Members.Member handler) {

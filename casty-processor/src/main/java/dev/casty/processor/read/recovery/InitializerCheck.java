@@ -14,21 +14,13 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Finds initial values that are right only for a new actor, although recovery runs the constructor too. */
-final class InitializerCheck {
-    private final ActorCode code;
-    private final Set<String> provided;
-    private final BiPredicate<Field, Field> isShared;
-
-    /**
-     * @param provided the names of the constructor parameters that are injected
-     * @param isShared whether an unpersisted field refers to the value of a persisted one, which is checked elsewhere
-     */
-    InitializerCheck(ActorCode code, Set<String> provided, BiPredicate<Field, Field> isShared) {
-        this.code = code;
-        this.provided = provided;
-        this.isShared = isShared;
-    }
+/**
+ * Finds initial values that are right only for a new actor, although recovery runs the constructor too.
+ *
+ * @param provided the names of the constructor parameters that are injected
+ * @param isShared whether an unpersisted field refers to the value of a persisted one, which is checked elsewhere
+ */
+record InitializerCheck(ActorCode code, Set<String> provided, BiPredicate<Field, Field> isShared) {
 
     Stream<RecoveryHazard> hazards() {
         return code.durable().fields().stream().flatMap(each -> each.isPersisted() ? foreign(each) : derived(each));

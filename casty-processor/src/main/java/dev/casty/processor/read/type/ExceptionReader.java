@@ -29,7 +29,7 @@ import javax.lang.model.util.ElementFilter;
  * reach, and those with a custom codec. Unless they are refusals, it skips the JDK's and Casty's exceptions, which the
  * runtime handles.
  */
-public final class ExceptionReader {
+public record ExceptionReader(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
     private static final Set<String> OWN_PACKAGES =
             Set.of("dev.casty", "dev.casty.cluster", "dev.casty.codec", "dev.casty.journal");
 
@@ -41,18 +41,6 @@ public final class ExceptionReader {
             ClassName.get("dev.casty", "StateException"),
             ClassName.get("dev.casty.codec", "CodecException"),
             ClassName.get("dev.casty.journal", "JournalException"));
-
-    private final Compilation compilation;
-    private final TypeReader types;
-    private final TypeTableReader table;
-    private final TypeElement actor;
-
-    public ExceptionReader(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
-        this.compilation = compilation;
-        this.types = types;
-        this.table = table;
-        this.actor = actor;
-    }
 
     /** Returns the entries of {@code @Actor(refusals = ...)}. */
     public List<Refusal> refusals() {
