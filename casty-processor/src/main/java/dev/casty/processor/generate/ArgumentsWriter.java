@@ -28,14 +28,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Generates the code that serializes an actor's constructor arguments and recreates the actor from them. */
-final class ArgumentsWriter {
-    private final ActorModel actor;
-    private final ValueCode values;
-
-    private ArgumentsWriter(ActorModel actor, CodecTable codecs) {
-        this.actor = actor;
-        values = new ValueCode(codecs);
-    }
+record ArgumentsWriter(ActorModel actor, CodecTable codecs) {
 
     // Arguments.NONE
     // out -> CartDispatch.packArguments(out, userId)
@@ -69,19 +62,16 @@ final class ArgumentsWriter {
                 .findFirst();
     }
 
-    static void emit(ActorModel actor, CodecTable codecs, TypeSpec.Builder dispatch) {
-        var writer = new ArgumentsWriter(actor, codecs);
+    void emit(TypeSpec.Builder dispatch) {
         var encodable = actor.constructors().stream()
                 .filter(each -> obstacle(actor, each).isEmpty())
                 .toList();
-        encodable.stream()
-                .filter(each -> !each.arguments().isEmpty())
-                .forEach(each -> dispatch.addMethod(writer.pack(each)));
+        encodable.stream().filter(each -> !each.arguments().isEmpty()).forEach(each -> dispatch.addMethod(pack(each)));
         if (!encodable.isEmpty()) {
-            dispatch.addMethod(writer.factory(encodable));
+            dispatch.addMethod(factory(encodable));
             dispatch.addMethod(constructors(encodable));
         }
-        writer.emitSignatures(encodable, codecs, dispatch);
+        emitSignatures(encodable, dispatch);
     }
 
     // @Override
@@ -91,7 +81,7 @@ final class ArgumentsWriter {
     //         default -> super.argumentSignature(constructor);
     //     };
     // }
-    private void emitSignatures(List<Constructor> constructors, CodecTable codecs, TypeSpec.Builder dispatch) {
+    private void emitSignatures(List<Constructor> constructors, TypeSpec.Builder dispatch) {
         var cases = CodeBlock.builder();
         for (var each : constructors) {
             SignatureWriter.ofArguments(codecs.types(), each.arguments())
@@ -123,7 +113,7 @@ final class ArgumentsWriter {
         method.addStatement(
                 "$T.begin($L, $S, $L)", RuntimeTypes.ARGUMENTS, out, signature(constructor), parameters.size());
         for (var each : parameters) {
-            method.addStatement(values.writeTo(out, each.type(), CodeBlock.of("$L", each.name())));
+            method.addStatement(codecs.values().writeTo(out, each.type(), CodeBlock.of("$L", each.name())));
         }
         return method.addStatement("$L.leave()", out).build();
     }
@@ -184,7 +174,7 @@ final class ArgumentsWriter {
         var code = CodeBlock.builder().add("case $S -> {\n$>", signature(constructor));
         for (var each : constructor.arguments()) {
             TypeName type = each.type();
-            code.addStatement("$T $L = $L", type, each.name(), values.readFrom(in, type));
+            code.addStatement("$T $L = $L", type, each.name(), codecs.values().readFrom(in, type));
         }
         return code.addStatement(
                         "yield $T.end($L, $L)", RuntimeTypes.ARGUMENTS, in, InjectionWriter.factory(actor, constructor))

@@ -279,12 +279,12 @@ final class DispatchWriter {
                 MemberNames.allocator(actor),
                 defaults,
                 type -> shared.classFor(actor, type));
-        ArgumentsWriter.emit(actor, codecs, dispatch);
+        new ArgumentsWriter(actor, codecs).emit(dispatch);
         if (actor.durability() instanceof Durable durable) {
-            StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);
+            new StateWriter(actor, durable, codecs).emit(nested(actor, "State"), dispatch);
             EventTypeWriter.emit(actor, codecs, nested(actor, "Emissions"), dispatch);
         }
-        MessageCodecsWriter.emit(actor, exceptions, codecs, nested(actor, "Wire"), dispatch);
+        new MessageCodecsWriter(actor, codecs).emit(exceptions, nested(actor, "Wire"), dispatch);
         codecs.emit(dispatch);
     }
 
@@ -316,9 +316,9 @@ final class DispatchWriter {
     }
 
     private static void addHandlers(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addType(HandlersWriter.write(actor, BehaviorNames.base(actor)));
+        dispatch.addType(new HandlersWriter(actor, BehaviorNames.base(actor)).write());
         for (var each : BehaviorNames.of(actor)) {
-            dispatch.addType(HandlersWriter.write(actor, each));
+            dispatch.addType(new HandlersWriter(actor, each).write());
         }
     }
 }

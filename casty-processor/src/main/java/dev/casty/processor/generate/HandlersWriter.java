@@ -30,23 +30,9 @@ import javax.lang.model.element.Modifier;
  * Generates the handler table of one behavior: a switch from message number to handler call. A large switch is split
  * into several methods, because the JIT doesn't compile methods larger than 8000 bytes.
  */
-final class HandlersWriter {
+record HandlersWriter(ActorModel actor, BehaviorNames names) {
     /** The maximum number of messages per method. A case takes up to 40 bytes. */
     private static final int MAX_CASES = 128;
-
-    private final BehaviorNames names;
-    private final CallArguments arguments;
-    private final ClassName dispatch;
-
-    private HandlersWriter(ActorModel actor, BehaviorNames names) {
-        this.dispatch = actor.dispatch().name();
-        this.names = names;
-        this.arguments = new CallArguments(actor);
-    }
-
-    static TypeSpec write(ActorModel actor, BehaviorNames names) {
-        return new HandlersWriter(actor, names).write();
-    }
 
     /** The messages that share one case body. */
     private record Branch(CodeBlock body, List<Integer> numbers) {
@@ -56,7 +42,7 @@ final class HandlersWriter {
     }
 
     // private static final class CheckedOutHandlers extends Handlers<Cart.CheckedOut> {
-    private TypeSpec write() {
+    TypeSpec write() {
         var type = SourceFile.nestedClass(names.handlers())
                 .superclass(ParameterizedTypeName.get(RuntimeTypes.HANDLERS, receiverClass()));
         type.addMethod(name());
@@ -98,7 +84,8 @@ final class HandlersWriter {
     private MethodSpec numberOf() {
         return SourceFile.overriding("numberOf", TypeName.INT)
                 .addParameter(Object.class, "message")
-                .addStatement("return $T.numberOfMessage(message)", dispatch)
+                .addStatement(
+                        "return $T.numberOfMessage(message)", actor.dispatch().name())
                 .build();
     }
 
@@ -216,7 +203,8 @@ final class HandlersWriter {
     }
 
     private CodeBlock body(Handler handler, ReplyMatch fit) {
-        var call = CodeBlock.of("receiver.$L($L)", handler.method().name(), arguments.of(handler.method()));
+        var call =
+                CodeBlock.of("receiver.$L($L)", handler.method().name(), new CallArguments(actor).of(handler.method()));
         return switch (handler.reply()) {
             case Reply.Acknowledgement reply ->
                 ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");

@@ -26,19 +26,11 @@ import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 
 /** Writes the descriptors of {@code @Provided} parameters, and factories for the constructors that have them. */
-final class InjectionWriter {
+record InjectionWriter(ActorModel actor, InjectionNames names) {
     private static final ClassName ACTOR_CONSTRUCTOR = ClassName.get("dev.casty.spi", "ActorConstructor");
 
-    private final ActorModel actor;
-    private final InjectionNames names;
-
-    private InjectionWriter(ActorModel actor) {
-        this.actor = actor;
-        names = new InjectionNames(actor);
-    }
-
     static void emit(ActorModel actor, TypeSpec.Builder dispatch) {
-        new InjectionWriter(actor).emit(dispatch);
+        new InjectionWriter(actor, new InjectionNames(actor)).emit(dispatch);
     }
 
     private void emit(TypeSpec.Builder dispatch) {

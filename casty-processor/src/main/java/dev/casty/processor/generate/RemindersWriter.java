@@ -6,7 +6,6 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +15,7 @@ import javax.lang.model.element.Modifier;
  * Generates the reminder methods of a durable actor's context. For an unserializable message they declare a checked
  * exception, so that a call doesn't compile.
  */
-final class RemindersWriter {
+record RemindersWriter(ActorModel actor) {
     private static final ParameterSpec NAME =
             ParameterSpec.builder(String.class, "name").build();
     private static final ParameterSpec DELAY =
@@ -28,15 +27,9 @@ final class RemindersWriter {
     private static final ParameterSpec INTERVAL =
             ParameterSpec.builder(RuntimeTypes.DURATION, "interval").build();
 
-    private final SerializabilityCheck serializability;
-
-    RemindersWriter(ActorModel actor) {
-        serializability = actor.serializability();
-    }
-
     void add(TypeName message, Modifier[] modifiers, TypeSpec.Builder context) {
-        var label = serializability.formatter().label(message);
-        var problem = serializability.problems(label, message).stream()
+        var label = actor.serializability().formatter().label(message);
+        var problem = actor.serializability().problems(label, message).stream()
                 .findFirst()
                 .map(each -> label + " is not serializable, so it can't be a reminder's message: " + each.reason()
                         + " (" + each.path() + ")")

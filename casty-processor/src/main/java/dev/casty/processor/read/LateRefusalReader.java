@@ -27,16 +27,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the handlers and steps that throw a declared refusal after a change that the runtime doesn't roll back. */
-public final class LateRefusalReader {
-    private final Compilation compilation;
-    private final TypeHierarchy hierarchy;
-    private final ActorModel actor;
-
-    private LateRefusalReader(Compilation compilation, TypeElement type, ActorModel actor) {
-        this.compilation = compilation;
-        this.hierarchy = TypeHierarchy.of(type);
-        this.actor = actor;
-    }
+public record LateRefusalReader(Compilation compilation, TypeElement type, ActorModel actor) {
 
     /** Returns at most one finding for each method. */
     public static List<LateRefusal> read(Compilation compilation, TypeElement type, ActorModel actor) {
@@ -45,8 +36,11 @@ public final class LateRefusalReader {
 
     private List<LateRefusal> read() {
         var subject = subject();
-        var methods =
-                new ClassSource(compilation.names().sourceFiles(), hierarchy.classes(), List.of()).methods(List.of());
+        var methods = new ClassSource(
+                        compilation.names().sourceFiles(),
+                        TypeHierarchy.of(type).classes(),
+                        List.of())
+                .methods(List.of());
         return Stream.concat(
                         actor.allHandlers().map(Handler::method),
                         actor.steps().stream().map(each -> each.body().method()))
@@ -78,8 +72,8 @@ public final class LateRefusalReader {
     private Set<String> refusals() {
         var declared = actor.refusals().stream().map(Refusal::name).toList();
         var subclasses = actor.exceptions().stream().map(ExceptionModel::name).filter(name -> {
-            var type = compilation.elements().getTypeElement(name.canonicalName());
-            return type != null && declared.stream().anyMatch(TypeHierarchy.of(type)::contains);
+            var thrown = compilation.elements().getTypeElement(name.canonicalName());
+            return thrown != null && declared.stream().anyMatch(TypeHierarchy.of(thrown)::contains);
         });
         return Stream.concat(declared.stream(), subclasses)
                 .map(ClassName::simpleName)
@@ -87,7 +81,7 @@ public final class LateRefusalReader {
     }
 
     private List<FieldUses> fields(Predicate<String> isSelected) {
-        return hierarchy
+        return TypeHierarchy.of(type)
                 .instanceFields()
                 .map(each -> new FieldUses(
                         each.getSimpleName().toString(),

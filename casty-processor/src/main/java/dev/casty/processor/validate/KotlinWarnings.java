@@ -8,7 +8,6 @@ import dev.casty.processor.model.KotlinProblem;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.KotlinType.Derived;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.actor.ProvidedParameterRule;
@@ -16,14 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds Kotlin constructs that may lose state. They are warnings because correct programs use them too. */
-public final class KotlinWarnings {
-    private final ActorModel actor;
-    private final SerializabilityCheck serializability;
-
-    private KotlinWarnings(ActorModel actor) {
-        this.actor = actor;
-        this.serializability = actor.serializability();
-    }
+public record KotlinWarnings(ActorModel actor) {
 
     /** Returns the warnings for an actor without errors. */
     public static List<Violation> of(ActorModel actor) {
@@ -52,7 +44,7 @@ public final class KotlinWarnings {
     }
 
     private Stream<Violation> derivedIn(TypeName root, boolean isState) {
-        return serializability.serializedTypes(root).stream()
+        return actor.serializability().serializedTypes(root).stream()
                 .flatMap(type -> actor.types().dataClass(type).stream()
                         .flatMap(data -> data.derived().stream())
                         .filter(each -> !each.isVerified(actor.types()) || isState && !each.isInherited())

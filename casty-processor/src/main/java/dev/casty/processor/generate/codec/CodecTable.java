@@ -82,6 +82,11 @@ public final class CodecTable {
         return types;
     }
 
+    /** Returns a writer of the expressions that pack and unpack values with these codecs. */
+    public ValueCode values() {
+        return new ValueCode(this);
+    }
+
     /** Returns the writer that collects the Kotlin default values that the codecs use. */
     KotlinDefaults defaults() {
         return defaults;
@@ -235,11 +240,11 @@ public final class CodecTable {
     TypeSpec.Builder implement(TypeSpec.Builder codec, TypeName type) {
         var plain = CodecNames.plain(type);
         codec.addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.CODEC, plain));
-        if (types.shape(type) instanceof Product product) {
-            ProductCodecWriter.emit(
-                    this, codec, plain, product, types.dataClass(type).orElse(null));
+        if (types.shape(type) instanceof Product(var components)) {
+            var data = types.dataClass(type).orElse(null);
+            new ProductCodecWriter(this, plain, components, data).emit(codec);
         } else {
-            SumCodecWriter.emit(this, codec, plain, (Sum) types.shape(type));
+            new SumCodecWriter(this, plain, (Sum) types.shape(type)).emit(codec);
         }
         return codec;
     }

@@ -10,7 +10,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.StoredType;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import java.util.List;
 
@@ -18,19 +17,9 @@ import java.util.List;
  * Generates the class {@code Wire}, which holds the codecs for an actor's messages, replies and exceptions and is
  * loaded on first use. An unserializable type fails only when it is serialized, because local messages need no codec.
  */
-public final class MessageCodecsWriter {
+public record MessageCodecsWriter(ActorModel actor, CodecTable codecs) {
     private static final ClassName EMITTED_CODEC = ClassName.get("dev.casty.spi", "EmittedCodec");
     private static final ClassName POSITION = ClassName.get("dev.casty.stream", "EventPosition");
-
-    private final ActorModel actor;
-    private final CodecTable codecs;
-    private final SerializabilityCheck serializability;
-
-    private MessageCodecsWriter(ActorModel actor, CodecTable codecs) {
-        this.actor = actor;
-        this.codecs = codecs;
-        serializability = actor.serializability();
-    }
 
     // private static final class Wire {
     //     private static final MessageCodecs CODECS = MessageCodecs.builder()
@@ -42,13 +31,8 @@ public final class MessageCodecsWriter {
     //
     //     private record OutOfStockParts(String item) {}
     // }
-    public static void emit(
-            ActorModel actor,
-            ExceptionsWriter exceptions,
-            CodecTable codecs,
-            ClassName holder,
-            TypeSpec.Builder dispatch) {
-        var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
+    public void emit(ExceptionsWriter exceptions, ClassName holder, TypeSpec.Builder dispatch) {
+        var all = all(exceptions.all(codecs));
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
                 .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS", all))
                 .addTypes(exceptions.records())
@@ -80,7 +64,7 @@ public final class MessageCodecsWriter {
     private List<FollowedType> followed(Message message) {
         return message.followed().stream()
                 .filter(each -> actor.types().shape(each.message()) instanceof TypeShape.Product
-                        && serializability.isSerializable(each.message()))
+                        && actor.serializability().isSerializable(each.message()))
                 .toList();
     }
 
@@ -113,12 +97,14 @@ public final class MessageCodecsWriter {
     }
 
     private String signature(TypeName type) {
-        return serializability.isSerializable(type) ? SignatureWriter.of(actor.types(), type) : SignatureWriter.UNKNOWN;
+        return actor.serializability().isSerializable(type)
+                ? SignatureWriter.of(actor.types(), type)
+                : SignatureWriter.UNKNOWN;
     }
 
     // MessageCodecs.unencodable("Add", "Add.sink -> OutputStream", "OutputStream has no encoding")
     private CodeBlock codec(String what, TypeName type) {
-        return serializability.problems(what, type).stream()
+        return actor.serializability().problems(what, type).stream()
                 .findFirst()
                 .map(each -> CodeBlock.of(
                         "$T.unencodable($S, $S, $S)", RuntimeTypes.MESSAGE_CODECS, what, each.path(), each.reason()))

@@ -15,7 +15,6 @@ import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.TypeShape.Component;
-import dev.casty.processor.model.type.TypeShape.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,11 +34,11 @@ final class ProductCodecWriter {
     /** Null for a record. */
     private final @Nullable DataClassCode kotlin;
 
-    private ProductCodecWriter(CodecTable codecs, TypeName type, List<Component> components, @Nullable DataClass data) {
+    ProductCodecWriter(CodecTable codecs, TypeName type, List<Component> components, @Nullable DataClass data) {
 
         this.type = type;
         this.components = components;
-        values = new ValueCode(codecs);
+        values = codecs.values();
         List.of("in", "out", "value", "left").forEach(names::newName);
         components.forEach(each -> names.newName(CodecNames.variable(each.name()), each));
         // Use the same allocator: in scripts without case, a variable would otherwise shadow its constant.
@@ -47,14 +46,9 @@ final class ProductCodecWriter {
         kotlin = data == null ? null : new DataClassCode(codecs, type, data, names);
     }
 
-    static void emit(
-            CodecTable codecs, TypeSpec.Builder codec, TypeName type, Product product, @Nullable DataClass data) {
-        new ProductCodecWriter(codecs, type, product.components(), data).emit(codec);
-    }
-
     // private static final class PointCodec implements Codec<Point> {
     //     private static final Key X = Key.of("x");
-    private void emit(TypeSpec.Builder codec) {
+    void emit(TypeSpec.Builder codec) {
         for (var each : components) {
             codec.addField(SourceFile.constant(RuntimeTypes.KEY, key(each))
                     .initializer("$T.of($S)", RuntimeTypes.KEY, each.stableName())

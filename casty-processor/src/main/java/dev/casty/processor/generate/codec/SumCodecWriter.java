@@ -51,7 +51,7 @@ final class SumCodecWriter {
         }
     }
 
-    private SumCodecWriter(CodecTable codecs, TypeName type, Sum sum) {
+    SumCodecWriter(CodecTable codecs, TypeName type, Sum sum) {
         this.codecs = codecs;
 
         this.type = type;
@@ -67,13 +67,9 @@ final class SumCodecWriter {
         }
     }
 
-    static void emit(CodecTable codecs, TypeSpec.Builder codec, TypeName type, Sum sum) {
-        new SumCodecWriter(codecs, type, sum).emit(codec);
-    }
-
     // private static final class ShapeCodec implements Codec<Shape> {
     //     private static final Key CIRCLE = Key.of("Circle");
-    private void emit(TypeSpec.Builder codec) {
+    void emit(TypeSpec.Builder codec) {
         for (var each : cases) {
             each.keys()
                     .forEach((constant, key) -> codec.addField(SourceFile.constant(

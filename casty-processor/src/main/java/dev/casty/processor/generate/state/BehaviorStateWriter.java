@@ -18,7 +18,7 @@ import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.type.JdkTypes;
@@ -29,41 +29,14 @@ import java.util.List;
  * Generates the code that persists and restores the behaviors of a durable actor. A behavior is stored as a
  * single-entry map from its name to a map of its constructor arguments.
  */
-final class BehaviorStateWriter {
-    private final ActorModel actor;
-    private final List<PersistedBehavior> persisted;
-    private final ValueCode values;
-    private final String signature;
-
-    /** A behavior with its stable name, its persisted fields and the constant that holds its handlers. */
-    private record PersistedBehavior(
-            Declaration declaration, String label, int supertypes, List<Field> fields, String handlers) {}
-
-    BehaviorStateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
-        this.actor = actor;
-        values = new ValueCode(codecs);
-        signature = SignatureWriter.ofBehaviors(codecs.types(), durable.behaviors());
-        persisted = BehaviorNames.of(actor).stream()
-                .map(each -> persisted(each, durable))
-                .toList();
-    }
-
-    private static PersistedBehavior persisted(BehaviorNames names, Durable durable) {
-        var declaration = names.model().declaration();
-        var state = durable.behaviors().stream()
-                .filter(each -> each.declaration().name().equals(declaration.name()))
-                .findFirst()
-                .orElseThrow();
-        return new PersistedBehavior(
-                declaration, state.stableName(), state.supertypes(), state.restoredFields(), names.constant());
-    }
+record BehaviorStateWriter(ActorModel actor, List<BehaviorState> persisted, CodecTable codecs) {
 
     void emit(TypeSpec.Builder state) {
         if (!persisted.isEmpty()) {
             state.addMethod(write()).addMethod(read()).addMethod(signature());
         }
         var mutable = persisted.stream()
-                .filter(each -> each.fields().stream().anyMatch(BehaviorStateWriter::canCopy))
+                .filter(each -> each.restoredFields().stream().anyMatch(BehaviorStateWriter::canCopy))
                 .toList();
         if (!mutable.isEmpty()) {
             state.addMethod(copy(mutable));
@@ -75,7 +48,11 @@ final class BehaviorStateWriter {
     //     return "<CheckedOut:(at:i)>|";
     // }
     private MethodSpec signature() {
-        return getter("behaviorSignature", ClassName.get(String.class), "$S", signature);
+        return getter(
+                "behaviorSignature",
+                ClassName.get(String.class),
+                "$S",
+                SignatureWriter.ofBehaviors(codecs.types(), persisted));
     }
 
     // @Override
@@ -91,13 +68,15 @@ final class BehaviorStateWriter {
                 .addParameter(RuntimeTypes.PACKER, "out");
         ValueCode.suppressCasts(
                 method,
-                persisted.stream().flatMap(each -> each.fields().stream()).map(Field::type));
+                persisted.stream()
+                        .flatMap(each -> each.restoredFields().stream())
+                        .map(Field::type));
         var subclassesFirst = persisted.stream()
-                .sorted(Comparator.comparingInt(PersistedBehavior::supertypes).reversed())
+                .sorted(Comparator.comparingInt(BehaviorState::supertypes).reversed())
                 .toList();
         for (int number = 0; number < subclassesFirst.size(); number++) {
             var each = subclassesFirst.get(number);
-            var fields = each.fields();
+            var fields = each.restoredFields();
             var condition = fields.isEmpty()
                     ? CodeBlock.of(
                             "if (behavior instanceof $T)", each.declaration().name())
@@ -106,11 +85,12 @@ final class BehaviorStateWriter {
                             each.declaration().name());
             CodeLists.beginBranch(method, number, condition);
             method.addStatement("out.packMapHeader(1)")
-                    .addStatement("out.packString($S)", each.label())
+                    .addStatement("out.packString($S)", each.stableName())
                     .addStatement("out.packMapHeader($L)", fields.size());
             for (var field : fields) {
                 method.addStatement("out.packString($S)", field.stableName())
-                        .addStatement(values.write(field.type(), CodeBlock.of("each.$L", accessor(each, field))));
+                        .addStatement(
+                                codecs.values().write(field.type(), CodeBlock.of("each.$L", accessor(each, field))));
             }
         }
         return method.nextControlFlow("else")
@@ -129,14 +109,14 @@ final class BehaviorStateWriter {
     //         target.paid = source.paid;
     //         copyContents(source.items, target.items);
     //     }
-    private static MethodSpec copy(List<PersistedBehavior> behaviors) {
+    private static MethodSpec copy(List<BehaviorState> behaviors) {
         var method = SourceFile.overriding("copyBehavior")
                 .addParameter(RuntimeTypes.BEHAVIOR, "from")
                 .addParameter(RuntimeTypes.BEHAVIOR, "to");
         for (var each : behaviors) {
             var type = each.declaration().name();
             method.beginControlFlow("if (from instanceof $1T source && to instanceof $1T target)", type);
-            each.fields().stream().filter(BehaviorStateWriter::canCopy).forEach(field -> {
+            each.restoredFields().stream().filter(BehaviorStateWriter::canCopy).forEach(field -> {
                 var format = field.isFinal() ? "copyContents(source.$1L, target.$1L)" : "target.$1L = source.$1L";
                 method.addStatement(format, accessor(each, field));
             });
@@ -146,7 +126,7 @@ final class BehaviorStateWriter {
     }
 
     /** The private fields of a record are read through its accessors. */
-    private static String accessor(PersistedBehavior behavior, Field field) {
+    private static String accessor(BehaviorState behavior, Field field) {
         return field.name() + (behavior.declaration().kind() == Declaration.Kind.RECORD ? "()" : "");
     }
 
@@ -160,7 +140,7 @@ final class BehaviorStateWriter {
     private MethodSpec read() {
         var label = "a behaviour of " + actor.label();
         var known = String.join(
-                ", ", persisted.stream().map(PersistedBehavior::label).toList());
+                ", ", persisted.stream().map(BehaviorState::stableName).toList());
         var method = SourceFile.overriding(
                         "readBehavior", ParameterizedTypeName.get(RuntimeTypes.RESTORED, RuntimeTypes.any()))
                 .addParameter(actor.name(), "actor")
@@ -168,9 +148,10 @@ final class BehaviorStateWriter {
                 .addStatement("in.unpackSingleEntry($S)", label)
                 .addStatement("var name = in.unpackKey()")
                 .beginControlFlow("switch (name)");
+        var tables = BehaviorNames.of(actor); // in the same order as the persisted behaviors
         for (var each : persisted) {
-            method.beginControlFlow("case $S ->", each.label());
-            addRead(each, method);
+            method.beginControlFlow("case $S ->", each.stableName());
+            addRead(each, tables.get(persisted.indexOf(each)).constant(), method);
             method.endControlFlow();
         }
         return method.addStatement("default -> throw in.unknownType($S, name, $S)", label, known)
@@ -178,17 +159,17 @@ final class BehaviorStateWriter {
                 .build();
     }
 
-    private void addRead(PersistedBehavior behavior, MethodSpec.Builder method) {
+    private void addRead(BehaviorState behavior, String handlers, MethodSpec.Builder method) {
         var names = new NameAllocator();
         List.of("actor", "in", "name", "left").forEach(names::newName);
-        names.newName(behavior.handlers()); // a variable of that name would shadow the constant
-        var fields = behavior.fields();
+        names.newName(handlers); // a variable of that name would shadow the constant
+        var fields = behavior.restoredFields();
         for (var each : fields) {
             method.addStatement(
                     "$T $L = $L",
                     each.type(),
                     names.newName(CodecNames.variable(each.name()), each.name()),
-                    values.missing(each.type()));
+                    codecs.values().missing(each.type()));
         }
         method.beginControlFlow("for (int left = in.unpackMapHeader(); left > 0; left--)");
         if (fields.isEmpty()) {
@@ -197,22 +178,21 @@ final class BehaviorStateWriter {
             method.beginControlFlow("switch (in.unpackKey())");
             for (var each : fields) {
                 method.addStatement(
-                        "case $S -> $L = $L", each.stableName(), names.get(each.name()), values.read(each.type()));
+                        "case $S -> $L = $L",
+                        each.stableName(),
+                        names.get(each.name()),
+                        codecs.values().read(each.type()));
             }
             method.addStatement("default -> in.skip()").endControlFlow();
         }
         method.endControlFlow()
-                .addStatement(
-                        "return new $T<>($L, $L)",
-                        RuntimeTypes.RESTORED,
-                        instance(behavior, names),
-                        behavior.handlers());
+                .addStatement("return new $T<>($L, $L)", RuntimeTypes.RESTORED, instance(behavior, names), handlers);
     }
 
     // new Cart.Paying(amount)
     // actor.new CheckedOut()
-    private static CodeBlock instance(PersistedBehavior behavior, NameAllocator names) {
-        var arguments = commaSeparated(behavior.fields(), each -> CodeBlock.of("$L", names.get(each.name())));
+    private static CodeBlock instance(BehaviorState behavior, NameAllocator names) {
+        var arguments = commaSeparated(behavior.restoredFields(), each -> CodeBlock.of("$L", names.get(each.name())));
         var declaration = behavior.declaration();
         return declaration.inner()
                 ? CodeBlock.of("actor.new $L($L)", declaration.name().simpleName(), arguments)

@@ -40,7 +40,7 @@ final class FieldStateWriter {
         this.actor = actor;
         this.fields = fields;
         this.codecs = codecs;
-        values = new ValueCode(codecs);
+        values = codecs.values();
         for (int number = 0; number < fields.size(); number++) {
             var detection = Detection.of(codecs.types(), fields.get(number));
             numbers.computeIfAbsent(detection, any -> new ArrayList<>()).add(number);

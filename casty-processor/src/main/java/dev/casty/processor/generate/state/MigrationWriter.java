@@ -30,20 +30,8 @@ import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the version of an actor's state and the code that calls its {@code @Migrate} methods. */
-final class MigrationWriter {
+record MigrationWriter(ActorModel actor, Durable durable, CodecTable codecs) {
     private static final ClassName STORED_FIELDS = RuntimeTypes.STATE_TYPE.peerClass("StoredFields");
-
-    private final ActorModel actor;
-    private final Durable durable;
-    private final CodecTable codecs;
-    private final ValueCode values;
-
-    MigrationWriter(ActorModel actor, Durable durable, CodecTable codecs) {
-        this.actor = actor;
-        this.durable = durable;
-        this.codecs = codecs;
-        values = new ValueCode(codecs);
-    }
 
     void emit(TypeSpec.Builder state) {
         if (durable.version() > 1) {
@@ -105,7 +93,8 @@ final class MigrationWriter {
             method.beginControlFlow("if (version == $L)", migration.from());
             for (var each : migration.inputs(actor.types())) {
                 take(each, method);
-                method.addStatement("$T value = $L", each.type(), values.read(each.type()));
+                method.addStatement(
+                        "$T value = $L", each.type(), codecs.values().read(each.type()));
                 put(each, CodeBlock.of("value"), method);
                 method.endControlFlow();
             }
@@ -208,7 +197,7 @@ final class MigrationWriter {
                 SignatureWriter.orders(actor.types(), field.type())
                         .map(each -> CodeBlock.of("$S, ", each))
                         .orElse(CodeBlock.of("")),
-                values.write(field.type(), value));
+                codecs.values().write(field.type(), value));
     }
 
     private String accessor(Migration migration, Component output) {
@@ -233,9 +222,9 @@ final class MigrationWriter {
     // }
     private void read(Component field, String variable, MethodSpec.Builder method) {
         var type = field.type();
-        method.addStatement("$T $L = $L", type, variable, values.missing(type));
+        method.addStatement("$T $L = $L", type, variable, codecs.values().missing(type));
         take(field, method);
-        method.addStatement("$L = $L", variable, values.read(type)).endControlFlow();
+        method.addStatement("$L = $L", variable, codecs.values().read(type)).endControlFlow();
     }
 
     /** Opens a block in which {@code in} reads the field. */

@@ -23,24 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Generates the class {@code State}, through which the runtime persists and restores a durable actor. */
-public final class StateWriter {
-    private final ActorModel actor;
-    private final Durable durable;
-    private final CodecTable codecs;
-    private final ValueCode values;
-
-    private StateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
-        this.actor = actor;
-        this.durable = durable;
-        this.codecs = codecs;
-        values = new ValueCode(codecs);
-    }
-
-    /** Adds the class {@code State} to the dispatch class, and the codecs that it needs to the table. */
-    public static void emit(
-            ActorModel actor, Durable durable, CodecTable codecs, ClassName name, TypeSpec.Builder dispatch) {
-        new StateWriter(actor, durable, codecs).emit(name, dispatch);
-    }
+public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
 
     // private static final class State extends StateType<Cart> {
     //     State() {
@@ -51,7 +34,8 @@ public final class StateWriter {
     //     public String name() {
     //         return "demo.Cart";
     //     }
-    private void emit(ClassName name, TypeSpec.Builder dispatch) {
+    /** Adds the class {@code State} to the dispatch class, and the codecs that it needs to the table. */
+    public void emit(ClassName name, TypeSpec.Builder dispatch) {
         var state = SourceFile.nestedClass(name.simpleName())
                 .superclass(ParameterizedTypeName.get(RuntimeTypes.STATE_TYPE, actor.name()))
                 .addMethod(MethodSpec.constructorBuilder()
@@ -71,7 +55,7 @@ public final class StateWriter {
         } else {
             new FieldStateWriter(actor, durable.inRecoveryOrder(), codecs).emit(state);
         }
-        new BehaviorStateWriter(actor, durable, codecs).emit(state);
+        new BehaviorStateWriter(actor, durable.behaviors(), codecs).emit(state);
         new MigrationWriter(actor, durable, codecs).emit(state);
         if (durable.isQueryable() || durable.persisted().stream().anyMatch(Field::isQueryable)) {
             state.addMethod(queryable());
@@ -137,12 +121,12 @@ public final class StateWriter {
                 .build());
         var write = perField("write")
                 .addParameter(RuntimeTypes.PACKER, "out")
-                .addStatement(values.write(type, CodeBlock.of("saved(actor::$L)", save.name())));
+                .addStatement(codecs.values().write(type, CodeBlock.of("saved(actor::$L)", save.name())));
         ValueCode.suppressCasts(write, Stream.of(type));
         state.addMethod(write.build());
         state.addMethod(perField("read")
                 .addParameter(RuntimeTypes.UNPACKER, "in")
-                .addStatement("load($L, actor::$L)", values.read(type), load.name())
+                .addStatement("load($L, actor::$L)", codecs.values().read(type), load.name())
                 .build());
     }
 

@@ -7,7 +7,6 @@ import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Reach;
 import dev.casty.processor.read.flow.Site;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,22 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a modifiable object that is part of the state in two places, each of which recovery gives its own copy. */
-final class DuplicationCheck {
-    private final ActorCode code;
-    private final List<Field> fields;
-
-    DuplicationCheck(ActorCode code) {
-        this.code = code;
-        fields = code.mutable();
-    }
+record DuplicationCheck(ActorCode code) {
 
     Stream<RecoveryHazard> hazards() {
-        return fields.stream()
+        return code.mutable().stream()
                 .flatMap(field -> Stream.of(inOtherFields(field), inBehaviors(field), inItself(field))
                         .flatMap(each -> each));
     }
 
     private Stream<RecoveryHazard> inOtherFields(Field field) {
+        var fields = code.mutable();
         return fields.subList(fields.indexOf(field) + 1, fields.size()).stream()
                 .filter(other -> mayBeChanged(field) || mayBeChanged(other))
                 .flatMap(other -> find(

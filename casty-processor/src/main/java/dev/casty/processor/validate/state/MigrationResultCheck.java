@@ -6,7 +6,6 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.MethodLabel;
@@ -17,19 +16,10 @@ import java.util.stream.Stream;
  * Checks that no value is lost between migrations: each field that a migration returns must be read, with the same
  * type, by a later migration or by the actor.
  */
-final class MigrationResultCheck {
-    private final ActorModel actor;
-    private final Durable durable;
-    private final TypeFormatter formatter;
+record MigrationResultCheck(ActorModel actor, Durable durable) {
 
     /** The later migration or the actor that next reads a field, and the type that it expects. */
     private record Reader(String label, TypeName type) {}
-
-    MigrationResultCheck(ActorModel actor, Durable durable) {
-        this.actor = actor;
-        this.durable = durable;
-        formatter = actor.formatter();
-    }
 
     Stream<Violation> check() {
         // StateMethods reports a missing or duplicate @SaveState method.
@@ -59,8 +49,9 @@ final class MigrationResultCheck {
         return reader.filter(each -> !each.type().equals(output.type()))
                 .map(each -> violation(
                                 migration,
-                                "returns " + name + " as " + formatter.label(output.type()) + ", but " + each.label()
-                                        + " expects " + formatter.label(each.type()))
+                                "returns " + name + " as " + actor.formatter().label(output.type()) + ", but "
+                                        + each.label() + " expects "
+                                        + actor.formatter().label(each.type()))
                         .help("use the same type in both places, or add a migration that converts it"));
     }
 
@@ -72,7 +63,7 @@ final class MigrationResultCheck {
                                         + " needs it")
                         .because("a migration removes the fields that it takes from the state")
                         .help("add " + input.stableName() + " to "
-                                + formatter.label(migration.method().returnType())));
+                                + actor.formatter().label(migration.method().returnType())));
     }
 
     /** Returns empty if nothing reads the field, or if a later migration overwrites it first. */
