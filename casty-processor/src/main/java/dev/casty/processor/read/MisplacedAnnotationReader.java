@@ -101,9 +101,8 @@ public final class MisplacedAnnotationReader {
         }
         var hierarchy = TypeHierarchy.of(holder);
         return !hierarchy.isResolved()
-                || Members.of(elements, holder, hierarchy).stream()
-                        .anyMatch(each -> each.method().equals(method)
-                                && each.annotations().contains(KnownTypes.ON));
+                || Members.annotated(Members.of(elements, holder, hierarchy), KnownTypes.ON)
+                        .anyMatch(each -> each.method().equals(method));
     }
 
     private static Stream<MisplacedAnnotation> provided(Element parameter) {

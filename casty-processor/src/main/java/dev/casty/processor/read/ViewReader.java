@@ -40,9 +40,7 @@ record ViewReader(Compilation compilation, TypeReader types, MethodReader method
                 .classOf(wrapped.orElse(returned))
                 .filter(each ->
                         each.getTypeParameters().isEmpty() && !components(each).isEmpty());
-        var annotation = member.declarations().stream()
-                .flatMap(each -> Annotations.find(each, VIEW).stream())
-                .findFirst();
+        var annotation = member.find(VIEW);
         var unaffectedBy = annotation.stream()
                 .flatMap(each -> Annotations.values(each, "unaffectedBy", Integer.class))
                 .toList();

@@ -3,11 +3,11 @@ package dev.casty.processor.read.element;
 import com.palantir.javapoet.ClassName;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
@@ -33,7 +33,14 @@ public final class Members {
      *
      * @param declarations the method itself, followed by the methods it overrides, nearest first
      */
-    public record Member(ExecutableElement method, Set<ClassName> annotations, List<ExecutableElement> declarations) {}
+    public record Member(ExecutableElement method, List<ExecutableElement> declarations) {
+        /** Returns an annotation from the nearest declaration that has it. */
+        public Optional<AnnotationMirror> find(ClassName annotation) {
+            return declarations.stream()
+                    .flatMap(each -> Annotations.find(each, annotation).stream())
+                    .findFirst();
+        }
+    }
 
     /** Returns all methods in source order, declared ones before inherited ones. */
     public static List<Member> of(Elements elements, TypeElement type, TypeHierarchy hierarchy) {
@@ -48,31 +55,19 @@ public final class Members {
 
     /** Returns the members that declare or inherit one of Casty's annotations. */
     public static Stream<Member> annotated(List<Member> members, ClassName annotation) {
-        return members.stream().filter(each -> each.annotations().contains(annotation));
+        return members.stream().filter(each -> each.find(annotation).isPresent());
     }
 
     private void add(ExecutableElement method) {
         var sameName = byName.computeIfAbsent(method.getSimpleName().toString(), any -> new ArrayList<>());
         for (var each : sameName) {
             if (elements.overrides(each.method(), method, type)) {
-                each.annotations().addAll(annotations(method));
                 each.declarations().add(method);
                 return;
             }
         }
-        var member = new Member(method, annotations(method), new ArrayList<>(List.of(method)));
+        var member = new Member(method, new ArrayList<>(List.of(method)));
         members.add(member);
         sameName.add(member);
-    }
-
-    private static Set<ClassName> annotations(ExecutableElement method) {
-        var found = new LinkedHashSet<ClassName>();
-        for (var each : method.getAnnotationMirrors()) {
-            if (each.getAnnotationType().asElement() instanceof TypeElement annotation
-                    && annotation.getQualifiedName().toString().startsWith(KnownTypes.ON.packageName() + ".")) {
-                found.add(ClassName.get(annotation));
-            }
-        }
-        return found;
     }
 }

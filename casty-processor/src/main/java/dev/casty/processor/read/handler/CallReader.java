@@ -44,9 +44,7 @@ public record CallReader(
         var method = methods.read(
                 member.method(),
                 erased -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
-        var value = member.declarations().stream()
-                .flatMap(each -> Annotations.find(each, KnownTypes.ON_RESULT).stream())
-                .findFirst()
+        var value = member.find(KnownTypes.ON_RESULT)
                 .flatMap(each -> Annotations.value(each, "value"))
                 .map(AnnotationValue::getValue);
         if (!(value.orElse(null) instanceof TypeMirror type)

@@ -27,9 +27,15 @@ public final class HandlerMatcher {
     private final List<ResolvedMessage> resolved;
 
     /** A class and its handlers, before they are matched with messages. */
-    public record HandlerClass(Declaration declaration, List<DeclaredHandler> handlers, HandlerSelector cases) {
-        public HandlerClass(Declaration declaration, List<DeclaredHandler> handlers) {
-            this(declaration, handlers, new HandlerSelector(handlers));
+    public record HandlerClass(Declaration declaration, List<DeclaredHandler> handlers) {
+        /** Returns the most specific handlers that accept a message. More than one means that they are ambiguous. */
+        List<DeclaredHandler> handlersOf(MessageCollector.Entry message) {
+            var matching = handlers.stream()
+                    .filter(each -> each.accepts(message.hierarchy()))
+                    .toList();
+            return matching.stream()
+                    .filter(each -> matching.stream().noneMatch(other -> each.covers(other) && !other.covers(each)))
+                    .toList();
         }
     }
 
@@ -51,7 +57,7 @@ public final class HandlerMatcher {
 
     private ResolvedMessage resolved(MessageCollector.Entry entry) {
         var handlers = handlerClasses.stream()
-                .flatMap(each -> each.cases().handlersOf(entry).stream())
+                .flatMap(each -> each.handlersOf(entry).stream())
                 .toList();
         var reply = replies.resolve(entry, handlers);
         var events = entry.name().equals(FollowedType.EMITTED) ? followed : List.<FollowedType>of();
@@ -97,7 +103,7 @@ public final class HandlerMatcher {
     }
 
     private Choice choice(HandlerClass handlerClass, List<Handler> handlers, ResolvedMessage message) {
-        var matching = handlerClass.cases().handlersOf(message.entry());
+        var matching = handlerClass.handlersOf(message.entry());
         var chosen = matching.stream()
                 .map(each -> new Handled(
                         handlers.get(handlerClass.handlers().indexOf(each)),

@@ -43,10 +43,21 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
             TypeMirror replyType,
             Optional<MessageParameter> message,
             @Nullable RetryModel retry,
-            @Nullable LimitModel limit) {}
+            @Nullable LimitModel limit) {
+        /** Returns whether this handler's parameter is one of the classes in a message's hierarchy. */
+        boolean accepts(TypeHierarchy type) {
+            return message.filter(each -> type.contains(each.name())).isPresent();
+        }
+
+        /** Returns whether this handler's parameter is the same class as the other's, or a supertype of it. */
+        boolean covers(DeclaredHandler other) {
+            return other.message.stream().anyMatch(each -> accepts(each.hierarchy()));
+        }
+    }
 
     /** The message class that a handler's parameter declares. */
-    public record MessageParameter(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
+    public record MessageParameter(
+            TypeElement element, TypeHierarchy hierarchy, TypeMirror mirror, TypeName type, Origin origin) {
         ClassName name() {
             return ClassName.get(element);
         }
@@ -130,6 +141,7 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
         var mirror = mirrors.get(method.parameters().indexOf(parameter));
         return compilation
                 .classOf(mirror)
-                .map(each -> new MessageParameter(each, mirror, parameter.type(), parameter.origin()));
+                .map(each -> new MessageParameter(
+                        each, TypeHierarchy.of(each), mirror, parameter.type(), parameter.origin()));
     }
 }
