@@ -13,11 +13,9 @@ import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.ActorReader;
-import dev.casty.processor.read.MigrationReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
 import dev.casty.processor.read.ProjectionReader;
 import dev.casty.processor.read.SagaReader;
-import dev.casty.processor.read.StrayAnnotationReader;
 import dev.casty.processor.read.UnionReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
@@ -35,7 +33,6 @@ import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.PlacementValidator;
 import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.SagaValidator;
-import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +45,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
-import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic.Kind;
@@ -138,19 +134,8 @@ final class RoundProcessor {
 
         var compilation =
                 new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources, defaults);
-        var misplaced = placementValidator.validate(Stream.of(
-                        MisplacedAnnotationReader.read(round.getRootElements()),
-                        MisplacedAnnotationReader.readProvided(
-                                annotated(present, round, "dev.casty.annotation.Provided")),
-                        MisplacedAnnotationReader.readRetries(
-                                compilation.elements(), annotated(present, round, "dev.casty.annotation.Retry")))
-                .flatMap(List::stream)
-                .toList());
-        var strays = Stream.concat(
-                        misplacedMigrations(present, round).stream(),
-                        StrayAnnotationReader.read(present, round).stream()
-                                .map(each -> SagaValidator.misplaced(each.annotation(), each.origin())))
-                .toList();
+        var misplaced =
+                placementValidator.validate(MisplacedAnnotationReader.read(compilation.elements(), present, round));
         var results = Stream.of(
                         deferred.stream().flatMap(this::find),
                         sagas.stream(),
@@ -162,9 +147,7 @@ final class RoundProcessor {
                 .map(each -> process(each, compilation))
                 .toList();
         reporter.print(misplaced);
-        reporter.print(strays);
         boolean hasErrors = !misplaced.isEmpty()
-                || !strays.isEmpty()
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
         finish(results, hasErrors);
         if (round.processingOver()) {
@@ -175,30 +158,8 @@ final class RoundProcessor {
         }
     }
 
-    private static List<Violation> misplacedMigrations(Set<? extends TypeElement> present, RoundEnvironment round) {
-        var methods = MigrationReader.misplaced(Stream.of("Migrate", "Revert")
-                .<Element>flatMap(each -> annotated(present, round, "dev.casty.annotation." + each).stream())
-                .toList());
-        var versions =
-                MigrationReader.misplacedVersions(annotated(present, round, "dev.casty.annotation.StateVersion"));
-        return Stream.concat(
-                        methods.stream().map(MigrationMethodRule::misplaced),
-                        versions.stream().map(MigrationMethodRule::misplacedVersion))
-                .toList();
-    }
-
     private boolean prints(String what) {
         return what.equals(environment.getOptions().get(PRINT));
-    }
-
-    /** Skips the costly search if the annotation doesn't occur in this round. */
-    private static Set<? extends Element> annotated(
-            Set<? extends TypeElement> present, RoundEnvironment round, String annotation) {
-        return present.stream()
-                .filter(each -> each.getQualifiedName().contentEquals(annotation))
-                .findFirst()
-                .map(round::getElementsAnnotatedWith)
-                .orElse(Set.of());
     }
 
     private List<TypeElement> annotated(RoundEnvironment round, String annotation) {

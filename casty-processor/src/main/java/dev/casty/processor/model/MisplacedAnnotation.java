@@ -55,4 +55,13 @@ public sealed interface MisplacedAnnotation {
     record MisplacedProvided(
             String parameter, String method, Declaration holder, boolean isActor, boolean isBehavior, Origin origin)
             implements MisplacedAnnotation {}
+
+    /** A {@code @Migrate} or {@code @Revert} method that is not declared in a durable actor. */
+    record MisplacedMigration(String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** A {@code @StateVersion} annotation on a class that is not a durable actor. */
+    record MisplacedVersion(Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
+    /** An annotation of sagas, or a {@code @Limit}, on a method that no reader looks at. */
+    record Stray(String annotation, Origin origin) implements MisplacedAnnotation {}
 }

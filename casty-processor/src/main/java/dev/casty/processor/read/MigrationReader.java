@@ -2,8 +2,9 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.MisplacedMigration;
-import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.MisplacedAnnotation;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedMigration;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedVersion;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.read.element.Annotations;
@@ -14,7 +15,6 @@ import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
@@ -30,8 +31,8 @@ import javax.lang.model.util.ElementFilter;
 
 /** Reads {@code @Migrate} methods. */
 public record MigrationReader(TypeReader types, MethodReader methods, TypeTableReader table) {
-    private static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
-    private static final ClassName REVERT = KnownTypes.annotation("Revert");
+    static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
+    static final ClassName REVERT = KnownTypes.annotation("Revert");
     private static final ClassName DEFAULTED = KnownTypes.annotation("Defaulted");
 
     /** Returns the migrations that the actor declares, oldest first. */
@@ -91,26 +92,22 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns those of the annotated methods that no actor would run. */
-    public static List<MisplacedMigration> misplaced(Collection<? extends Element> annotated) {
-        var misplaced = new ArrayList<MisplacedMigration>();
-        for (var method : ElementFilter.methodsIn(annotated)) {
-            if (method.getEnclosingElement() instanceof TypeElement holder
-                    && !mayBeDurableActor(holder)
-                    && !isJvmStatic(method, holder)) {
-                misplaced.add(new MisplacedMigration(
-                        method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method)));
-            }
-        }
-        return misplaced;
+    /** Reports an annotated method that would never run. */
+    static Stream<MisplacedAnnotation> misplaced(Element annotated) {
+        return annotated.getKind() == ElementKind.METHOD
+                        && annotated.getEnclosingElement() instanceof TypeElement holder
+                        && !mayBeDurableActor(holder)
+                        && !isJvmStatic(annotated, holder)
+                ? Stream.of(new MisplacedMigration(
+                        annotated.getSimpleName().toString(), Declarations.read(holder), Origin.of(annotated)))
+                : Stream.empty();
     }
 
-    /** Returns those of the classes with {@code @StateVersion} that have no stored state. */
-    public static List<Declaration> misplacedVersions(Collection<? extends Element> annotated) {
-        return ElementFilter.typesIn(annotated).stream()
-                .filter(each -> !mayBeDurableActor(each))
-                .map(each -> Declarations.read(each))
-                .toList();
+    /** Reports a {@code @StateVersion} that has no effect. */
+    static Stream<MisplacedAnnotation> misplacedVersion(Element annotated) {
+        return annotated instanceof TypeElement type && !mayBeDurableActor(type)
+                ? Stream.of(new MisplacedVersion(Declarations.read(type), Origin.of(type)))
+                : Stream.empty();
     }
 
     private static boolean mayBeDurableActor(TypeElement type) {
@@ -120,7 +117,7 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
     }
 
     /** Kotlin compiles a {@code @JvmStatic} function into both the companion object and its enclosing class. */
-    private static boolean isJvmStatic(ExecutableElement method, TypeElement holder) {
+    private static boolean isJvmStatic(Element method, TypeElement holder) {
         return Annotations.has(method, ClassName.get("kotlin.jvm", "JvmStatic"))
                 && holder.getEnclosingElement() instanceof TypeElement outer
                 && ElementFilter.methodsIn(outer.getEnclosedElements()).stream()

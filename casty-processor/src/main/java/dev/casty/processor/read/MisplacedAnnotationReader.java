@@ -21,9 +21,11 @@ import dev.casty.processor.read.element.NestedBehaviors;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -63,23 +65,28 @@ public final class MisplacedAnnotationReader {
 
     private MisplacedAnnotationReader() {}
 
-    /** Searches these elements and their nested classes, in source order. */
-    public static List<MisplacedAnnotation> read(Collection<? extends Element> roots) {
-        var all = List.copyOf(roots);
-        return Stream.concat(
-                        ElementFilter.packagesIn(all).stream().flatMap(MisplacedAnnotationReader::codecs),
-                        ElementFilter.typesIn(all).stream().flatMap(MisplacedAnnotationReader::misplacedIn))
+    /**
+     * Returns the misplaced annotations of a round, including those in nested classes.
+     *
+     * @param present the annotations that occur in the round; the costly search is skipped for all others
+     */
+    public static List<MisplacedAnnotation> read(
+            Elements elements, Set<? extends TypeElement> present, RoundEnvironment round) {
+        Function<ClassName, Stream<Element>> annotated = name -> present.stream()
+                .filter(each -> each.getQualifiedName().contentEquals(name.canonicalName()))
+                .flatMap(each -> round.getElementsAnnotatedWith(each).stream());
+        var roots = round.getRootElements();
+        return Stream.of(
+                        ElementFilter.packagesIn(roots).stream().flatMap(MisplacedAnnotationReader::codecs),
+                        ElementFilter.typesIn(roots).stream().flatMap(MisplacedAnnotationReader::misplacedIn),
+                        annotated.apply(KnownTypes.PROVIDED).flatMap(MisplacedAnnotationReader::provided),
+                        annotated.apply(KnownTypes.RETRY).flatMap(each -> retry(elements, each)),
+                        annotated.apply(MigrationReader.MIGRATE).flatMap(MigrationReader::misplaced),
+                        annotated.apply(MigrationReader.REVERT).flatMap(MigrationReader::misplaced),
+                        annotated.apply(KnownTypes.STATE_VERSION).flatMap(MigrationReader::misplacedVersion),
+                        StrayAnnotationReader.read(present, round).stream())
+                .<MisplacedAnnotation>flatMap(each -> each)
                 .toList();
-    }
-
-    /** Returns the misplaced annotations among the parameters with {@code @Provided}. */
-    public static List<MisplacedAnnotation> readProvided(Collection<? extends Element> parameters) {
-        return parameters.stream().flatMap(MisplacedAnnotationReader::provided).toList();
-    }
-
-    /** Returns the misplaced annotations among the methods with {@code @Retry}. */
-    public static List<MisplacedAnnotation> readRetries(Elements elements, Collection<? extends Element> methods) {
-        return methods.stream().flatMap(each -> retry(elements, each)).toList();
     }
 
     private static Stream<MisplacedAnnotation> retry(Elements elements, Element method) {

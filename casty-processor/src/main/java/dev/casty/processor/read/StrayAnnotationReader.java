@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.MisplacedAnnotation.Stray;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.KnownTypes;
@@ -14,13 +15,10 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the annotations of sagas and limits on methods that no reader looks at. */
-public final class StrayAnnotationReader {
+final class StrayAnnotationReader {
     private StrayAnnotationReader() {}
 
-    /** An annotation that would have no effect. */
-    public record Stray(String annotation, Origin origin) {}
-
-    public static List<Stray> read(Set<? extends TypeElement> present, RoundEnvironment round) {
+    static List<Stray> read(Set<? extends TypeElement> present, RoundEnvironment round) {
         var strays = new ArrayList<Stray>();
         for (var annotation : present) {
             var name = ClassName.get(annotation);

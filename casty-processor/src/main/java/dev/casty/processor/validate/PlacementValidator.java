@@ -6,13 +6,17 @@ import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
 import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
 import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedMigration;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedVersion;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
+import dev.casty.processor.model.MisplacedAnnotation.Stray;
 import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.state.MigrationMethodRule;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +51,9 @@ public final class PlacementValidator {
             case NotACodec none -> codec(none);
             case MisplacedProvided misplaced -> provision(misplaced);
             case MisplacedRetry misplaced -> retry(misplaced);
+            case MisplacedMigration misplaced -> MigrationMethodRule.misplaced(misplaced);
+            case MisplacedVersion misplaced -> MigrationMethodRule.misplacedVersion(misplaced.holder());
+            case Stray stray -> SagaValidator.misplaced(stray.annotation(), stray.origin());
         };
     }
 

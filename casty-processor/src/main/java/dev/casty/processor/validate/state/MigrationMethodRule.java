@@ -4,7 +4,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
-import dev.casty.processor.model.MisplacedMigration;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedMigration;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.report.Code;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Checks that an actor's migrations can be called, and that they form an unbroken chain up to its version. */
 public final class MigrationMethodRule implements Rule<ActorModel> {
-    public MigrationMethodRule() {}
 
     /** Returns the error for a migration outside of a durable actor. */
     public static Violation misplaced(MisplacedMigration migration) {
