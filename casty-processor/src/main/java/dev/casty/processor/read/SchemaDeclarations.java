@@ -5,6 +5,7 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Sagas;
@@ -117,7 +118,7 @@ public record SchemaDeclarations(Compilation compilation) {
     private Stream<TypeElement> candidates(Collection<String> related) {
         var sources = compilation.sources().stream().flatMap(each -> compilation.find(each).stream());
         var classPath = related.stream().flatMap(each -> type(each.replaceFirst("\\$.*", "")).stream());
-        return Stream.concat(sources, classPath).flatMap(SchemaDeclarations::withNested);
+        return Stream.concat(sources, classPath).flatMap(Declarations::withNested);
     }
 
     /** Returns whether an actor declares that another class may have its names. */
@@ -127,11 +128,5 @@ public record SchemaDeclarations(Compilation compilation) {
 
     private static String binaryName(TypeElement type) {
         return ClassName.get(type).reflectionName();
-    }
-
-    private static Stream<TypeElement> withNested(TypeElement type) {
-        return Stream.concat(
-                Stream.of(type),
-                ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(SchemaDeclarations::withNested));
     }
 }

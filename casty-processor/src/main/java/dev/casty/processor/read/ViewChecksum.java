@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -32,7 +33,7 @@ final class ViewChecksum {
                 .filter(each -> !KotlinClass.isKotlin(each))
                 .toList();
         var stableNames = new HashMap<String, String>();
-        classes.forEach(each -> addRenamedFields(each, stableNames));
+        classes.stream().flatMap(Declarations::withNested).forEach(each -> addRenamedFields(each, stableNames));
         var code = reached(new ClassSource(compilation.names().sourceFiles(), classes, List.of())).stream()
                 .map(each -> each.list().stream()
                         .map(token -> stableNames.getOrDefault(token, token))
@@ -48,7 +49,6 @@ final class ViewChecksum {
                 stableNames.put(field.getSimpleName().toString(), StableNames.of(field));
             }
         }
-        ElementFilter.typesIn(type.getEnclosedElements()).forEach(each -> addRenamedFields(each, stableNames));
     }
 
     private static Set<Tokens> reached(ClassSource source) {

@@ -30,12 +30,8 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
 
     /** Whether a declaration is compiled from source, so that a diagnostic can point at it. */
     public boolean isSource(Element element) {
-        for (var each = element; each != null; each = each.getEnclosingElement()) {
-            if (each instanceof TypeElement type && sources.contains(qualifiedName(type))) {
-                return true;
-            }
-        }
-        return false;
+        return Declarations.withEnclosing(element)
+                .anyMatch(each -> each instanceof TypeElement type && sources.contains(qualifiedName(type)));
     }
 
     /** Returns whether code in the package of {@code from} can access a field, method or constructor. */

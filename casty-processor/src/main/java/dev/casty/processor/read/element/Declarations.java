@@ -5,6 +5,7 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -89,5 +90,20 @@ public final class Declarations {
     public static Stream<VariableElement> constructorParameters(TypeElement type) {
         return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
                 .flatMap(each -> each.getParameters().stream());
+    }
+
+    /** Returns the classes in a package or class, at any depth. */
+    public static Stream<TypeElement> classesIn(Element around) {
+        return ElementFilter.typesIn(around.getEnclosedElements()).stream().flatMap(Declarations::withNested);
+    }
+
+    /** Returns a class, followed by the classes that are nested in it at any depth. */
+    public static Stream<TypeElement> withNested(TypeElement type) {
+        return Stream.concat(Stream.of(type), classesIn(type));
+    }
+
+    /** Returns an element, followed by the elements around it. */
+    public static Stream<Element> withEnclosing(Element element) {
+        return Stream.iterate(element, Objects::nonNull, Element::getEnclosingElement);
     }
 }

@@ -10,7 +10,6 @@ import dev.casty.processor.read.metadata.MetadataDecoder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -77,7 +76,7 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
 
     /** Returns the direct subclasses of a sealed class, which Kotlin requires to be in the same package. */
     List<TypeElement> permitted() {
-        return classesIn(packageOf(element))
+        return Declarations.classesIn(packageOf(element))
                 .filter(each -> metadata.sealedSubclasses().contains(Compilation.qualifiedName(each)))
                 .toList();
     }
@@ -88,12 +87,6 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
             around = around.getEnclosingElement();
         }
         return around;
-    }
-
-    /** Returns the classes in a package or class, at any depth. */
-    public static Stream<TypeElement> classesIn(Element around) {
-        return ElementFilter.typesIn(around.getEnclosedElements()).stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), classesIn(each)));
     }
 
     /** Returns the properties that have a field and are not {@code @Transient}. */

@@ -9,11 +9,8 @@ public final class Suppressions {
 
     /** Returns whether an element, or a declaration around it, suppresses a code such as {@code CASTY-0416}. */
     public static boolean covers(Element element, String code) {
-        for (var each = element; each != null && !(each instanceof PackageElement); each = each.getEnclosingElement()) {
-            if (Annotations.suppresses(each, code)) {
-                return true;
-            }
-        }
-        return false;
+        return Declarations.withEnclosing(element)
+                .takeWhile(each -> !(each instanceof PackageElement))
+                .anyMatch(each -> Annotations.suppresses(each, code));
     }
 }

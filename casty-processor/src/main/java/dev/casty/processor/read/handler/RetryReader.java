@@ -11,6 +11,7 @@ import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
@@ -83,8 +84,8 @@ public record RetryReader(Compilation compilation, TypeReader types, TypeElement
 
     /** Generated code names the enclosing classes too, and any of them may be deprecated. */
     private void noteUse(Element type) {
-        for (var each = type; each instanceof TypeElement; each = each.getEnclosingElement()) {
-            types.recordUse(each);
-        }
+        Declarations.withEnclosing(type)
+                .takeWhile(TypeElement.class::isInstance)
+                .forEach(types::recordUse);
     }
 }

@@ -38,8 +38,7 @@ final class CodecReader {
 
     /** Looks for a codec on the type's own class, then on {@code where} and its enclosing elements. */
     Optional<Custom> of(TypeName type, Optional<TypeElement> element, Element where) {
-        return Stream.concat(
-                        element.stream(), Stream.iterate(where, each -> each != null, Element::getEnclosingElement))
+        return Stream.concat(element.stream(), Declarations.withEnclosing(where))
                 .flatMap(each -> byElement.computeIfAbsent(each, this::named).stream())
                 .filter(each -> each.type().equals(type))
                 .map(Named::codec)
@@ -48,8 +47,8 @@ final class CodecReader {
 
     private List<Named> named(Element element) {
         return Annotations.find(element, KnownTypes.ENCODED_BY).stream()
-                .flatMap(each -> Annotations.values(each, "value").stream())
-                .flatMap(each -> each.getValue() instanceof TypeMirror type ? named(type, element) : Stream.empty())
+                .flatMap(each -> Annotations.values(each, "value", TypeMirror.class))
+                .flatMap(type -> named(type, element))
                 .toList();
     }
 

@@ -87,8 +87,7 @@ public record ExceptionReader(Compilation compilation, TypeReader types, TypeTab
         found.addAll(
                 new ThrowStatements(compilation.elements(), compilation.names().sourceFiles()).in(actor));
         found.addAll(KotlinExceptions.of(compilation, actor));
-        Stream.<Element>iterate(actor, each -> each != null, Element::getEnclosingElement)
-                .forEach(each -> found.addAll(encoded(each)));
+        Declarations.withEnclosing(actor).forEach(each -> found.addAll(encoded(each)));
         found.addAll(ReachableExceptions.of(compilation, actor, hierarchy));
         var refusals = new LinkedHashSet<TypeElement>();
         forEachRefusal((type, origin) -> concreteClasses(type).forEach(refusals::add));

@@ -1,6 +1,7 @@
 package dev.casty.processor.read.type;
 
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -23,7 +24,7 @@ final class KotlinExceptions {
         }
         var imported = compilation.names().sourceFiles().importsOf(actor).stream()
                 .flatMap(each -> imported(compilation, each));
-        return Stream.concat(KotlinClass.classesIn(KotlinClass.packageOf(actor)), imported)
+        return Stream.concat(Declarations.classesIn(KotlinClass.packageOf(actor)), imported)
                 .filter(each -> TypeHierarchy.of(each).contains(KnownTypes.THROWABLE))
                 .toList();
     }
@@ -35,7 +36,7 @@ final class KotlinExceptions {
         var packageName = name.substring(0, name.length() - 2);
         return compilation.sources().stream().anyMatch(each -> each.startsWith(packageName + "."))
                 ? Stream.ofNullable(compilation.elements().getPackageElement(packageName))
-                        .flatMap(KotlinClass::classesIn)
+                        .flatMap(Declarations::classesIn)
                 : Stream.empty();
     }
 }

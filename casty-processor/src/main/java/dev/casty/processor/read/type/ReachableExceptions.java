@@ -3,6 +3,7 @@ package dev.casty.processor.read.type;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Sagas;
@@ -63,13 +64,13 @@ final class ReachableExceptions {
 
     private void visit(TypeElement type) {
         if (files.locationOf(type).isPresent()) {
-            addExceptions(Stream.concat(Stream.of(type), KotlinClass.classesIn(type)));
+            addExceptions(Declarations.withNested(type));
             found.addAll(new ThrowStatements(compilation.elements(), files).in(type));
             files.classesNamedBy(type).stream()
                     .filter(each -> !Annotations.has(each, KnownTypes.ACTOR) && !Sagas.isSaga(each))
                     .forEach(this::add);
         } else if (isOfApplication(type) && seen.add(KotlinClass.packageOf(type))) {
-            addExceptions(KotlinClass.classesIn(KotlinClass.packageOf(type)));
+            addExceptions(Declarations.classesIn(KotlinClass.packageOf(type)));
         }
     }
 
