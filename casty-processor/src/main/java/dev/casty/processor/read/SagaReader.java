@@ -281,18 +281,15 @@ public final class SagaReader {
 
     private SagaModel.SagaMethod method(ExecutableElement element) {
         var read = methods.read(
-                element, erased -> erased.equals(SagaModel.STEP_ID) ? Parameter.Role.ARGUMENT : Parameter.Role.MESSAGE);
-        var parameters = new ArrayList<>(read.parameters());
+                element,
+                erased -> erased.equals(SagaModel.STEP_ID) ? Parameter.Role.ARGUMENT : Parameter.Role.MESSAGE,
+                true);
+        var parameters = read.parameters();
         var provided = new ArrayList<ProvidedParameter>();
         for (int at = 0; at < parameters.size(); at++) {
             var variable = element.getParameters().get(at);
             var annotation = Annotations.find(variable, KnownTypes.PROVIDED).orElse(null);
             if (annotation != null) {
-                var plain = parameters.get(at);
-                parameters.set(
-                        at,
-                        new Parameter(
-                                plain.name(), plain.type(), Parameter.Role.PROVIDED, plain.kind(), plain.origin()));
                 provided.add(new ProvidedParameter(
                         parameters.get(at), text(annotation, "value").orElse(""), Annotations.isNullable(variable)));
             }
@@ -301,6 +298,6 @@ public final class SagaReader {
                 .flatMap(each -> Annotations.find(element, each).stream())
                 .map(this::copy)
                 .toList();
-        return new SagaModel.SagaMethod(read.withParameters(parameters), provided, settings);
+        return new SagaModel.SagaMethod(read, provided, settings);
     }
 }

@@ -39,19 +39,4 @@ public record Method(
     public List<Parameter> parameters(Parameter.Role role) {
         return parameters.stream().filter(each -> each.role() == role).toList();
     }
-
-    public Method withParameters(List<Parameter> others) {
-        return new Method(
-                name,
-                declaredIn,
-                inherited,
-                visibility,
-                accessible,
-                isStatic,
-                typeParameters,
-                others,
-                returnType,
-                resolved,
-                origin);
-    }
 }

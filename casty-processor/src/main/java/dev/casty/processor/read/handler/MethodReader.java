@@ -9,6 +9,7 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
@@ -23,9 +24,9 @@ import java.util.function.Function;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /**
@@ -42,6 +43,11 @@ public record MethodReader(Compilation compilation, TypeReader types, TypeElemen
 
     /** Reads a method. {@code role} classifies each parameter that is not a context. */
     public Method read(ExecutableElement method, Function<TypeName, Role> role) {
+        return read(method, role, false);
+    }
+
+    /** Reads a method. If it supports injection, {@code @Provided} takes precedence over a parameter's type. */
+    public Method read(ExecutableElement method, Function<TypeName, Role> role, boolean supportsInjection) {
         var seen = typeOf(method);
         var parameters = new ArrayList<Parameter>();
         var resolved = true;
@@ -49,7 +55,13 @@ public record MethodReader(Compilation compilation, TypeReader types, TypeElemen
             var declared = method.getParameters().get(i);
             var mirror = seen.getParameterTypes().get(i);
             var use = types.read(mirror, declared);
-            parameters.add(parameter(declared, mirror, use, role));
+            boolean isProvided = supportsInjection && Annotations.has(declared, KnownTypes.PROVIDED);
+            parameters.add(new Parameter(
+                    declared.getSimpleName().toString(),
+                    use.name(),
+                    isProvided ? Role.PROVIDED : role(mirror, use, role),
+                    kind(mirror, use),
+                    types.origin(declared)));
             resolved &= use.resolved();
         }
         var returned = types.read(seen.getReturnType(), method);
@@ -78,16 +90,10 @@ public record MethodReader(Compilation compilation, TypeReader types, TypeElemen
                 .toList();
     }
 
-    private Parameter parameter(
-            VariableElement declared, TypeMirror mirror, TypeUse use, Function<TypeName, Role> role) {
+    private Role role(TypeMirror mirror, TypeUse use, Function<TypeName, Role> role) {
         var erased = TypeNames.erased(use.name());
         var isContext = erased.equals(context) || erased.equals(KnownTypes.ACTOR_CONTEXT);
-        return new Parameter(
-                declared.getSimpleName().toString(),
-                use.name(),
-                isContext ? Role.CONTEXT : isForeignContext(mirror, use) ? Role.FOREIGN_CONTEXT : role.apply(erased),
-                kind(mirror, use),
-                types.origin(declared));
+        return isContext ? Role.CONTEXT : isForeignContext(mirror, use) ? Role.FOREIGN_CONTEXT : role.apply(erased);
     }
 
     private boolean isForeignContext(TypeMirror mirror, TypeUse use) {
@@ -108,10 +114,9 @@ public record MethodReader(Compilation compilation, TypeReader types, TypeElemen
         if (type.getKind().isPrimitive()) {
             return MessageKind.PRIMITIVE;
         }
-        return switch (type.getKind()) {
-            case ARRAY -> MessageKind.ARRAY;
-            default -> compilation.classOf(type).map(MethodReader::kind).orElse(MessageKind.OTHER);
-        };
+        return type.getKind() == TypeKind.ARRAY
+                ? MessageKind.ARRAY
+                : compilation.classOf(type).map(MethodReader::kind).orElse(MessageKind.OTHER);
     }
 
     private static MessageKind kind(TypeElement type) {
