@@ -23,7 +23,7 @@ final class ActorIndexWriter {
         if (actor.mayShareNames()) {
             return List.of();
         }
-        var table = actor.dispatch().name().reflectionName();
+        var table = actor.dispatchClass().reflectionName();
         var files = new ArrayList<Resource>();
         files.add(listing(actor, "actors", table));
         files.add(reflection(actor, table));

@@ -52,7 +52,7 @@ record ArgumentsWriter(ActorModel actor, CodecTable codecs) {
         var arguments = Stream.concat(
                         Stream.of(out), constructor.arguments().stream().map(Parameter::name))
                 .collect(Collectors.joining(", "));
-        return CodeBlock.of("$L -> $T.packArguments($L)", out, actor.dispatch().name(), arguments);
+        return CodeBlock.of("$L -> $T.packArguments($L)", out, actor.dispatchClass(), arguments);
     }
 
     private static Optional<SerializationProblem> obstacle(ActorModel actor, Constructor constructor) {

@@ -17,7 +17,7 @@ record CallArguments(ActorModel actor) {
     private CodeBlock argument(Parameter parameter) {
         return switch (parameter.role()) {
             case MESSAGE -> CodeBlock.of("($T) body", parameter.type());
-            case CONTEXT -> CodeBlock.of("($T) context", actor.context().name());
+            case CONTEXT -> CodeBlock.of("($T) context", actor.contextClass());
             case REPLY_TO -> CodeBlock.of("replyTo(context)");
             case RESULT -> CodeBlock.of("($T) result", parameter.type());
             case CAUSE -> CodeBlock.of("cause");

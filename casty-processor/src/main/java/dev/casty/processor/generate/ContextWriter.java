@@ -33,12 +33,11 @@ final class ContextWriter {
     // final class CartContext extends GeneratedContext<CartRef> {
     static JavaFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.visibleClassBuilder(actor.context().name())
+        var type = file.visibleClassBuilder(actor.contextClass())
                 .addJavadoc(
                         "The context of {@link $T}, which gives access to its ref, children, timers and behaviors.\n",
                         actor.name())
-                .superclass(ParameterizedTypeName.get(
-                        RuntimeTypes.GENERATED_CONTEXT, actor.ref().name()));
+                .superclass(ParameterizedTypeName.get(RuntimeTypes.GENERATED_CONTEXT, actor.refClass()));
         MemberEmitter.emitAll(RULES, actor, type);
         return file.build(type);
     }
@@ -49,7 +48,7 @@ final class ContextWriter {
     private static void addConstructor(ActorModel actor, TypeSpec.Builder context) {
         context.addMethod(MethodSpec.constructorBuilder()
                 .addParameter(RuntimeTypes.ACTOR_CELL, "cell")
-                .addParameter(actor.ref().name(), "self")
+                .addParameter(actor.refClass(), "self")
                 .addStatement("super(cell, self)")
                 .build());
     }
@@ -132,8 +131,7 @@ final class ContextWriter {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
                 .addParameter(behavior, "behavior")
-                .addStatement(
-                        "$LBehavior(behavior, $T.$L)", name, actor.dispatch().name(), constant)
+                .addStatement("$LBehavior(behavior, $T.$L)", name, actor.dispatchClass(), constant)
                 .build();
     }
 }

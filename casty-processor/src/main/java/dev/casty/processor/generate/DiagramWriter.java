@@ -19,6 +19,7 @@ import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.TypeShape;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class DiagramWriter {
     private final List<ActorModel> actors;
     private final List<UnionModel> unions;
     /** Maps each ref class to the diagram id of its actor or union. */
-    private final Map<TypeName, String> refs;
+    private final Map<TypeName, String> refs = new HashMap<>();
 
     private final StringBuilder text = new StringBuilder();
 
@@ -49,14 +50,9 @@ public final class DiagramWriter {
         this.unions = unions.stream()
                 .sorted(Comparator.comparing(each -> each.declaration().name()))
                 .toList();
-        refs = Stream.concat(
-                        this.actors.stream()
-                                .map(each -> Map.entry(
-                                        each.ref().name(), id(each.declaration().name()))),
-                        this.unions.stream()
-                                .map(each -> Map.entry(
-                                        each.ref().name(), id(each.declaration().name()))))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
+        this.actors.forEach(each -> refs.putIfAbsent(each.refClass(), id(each.name())));
+        this.unions.forEach(each ->
+                refs.putIfAbsent(each.ref().name(), id(each.declaration().name())));
     }
 
     /** Returns the diagram, or an empty string if there is nothing to draw. */

@@ -63,10 +63,9 @@ final class DispatchWriter {
     // final class CartDispatch extends ActorType<Cart, CartRef> {
     static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.classBuilder(actor.dispatch().name())
+        var type = file.classBuilder(actor.dispatchClass())
                 .addJavadoc("Describes the messages, handlers and hooks of {@link $T} to the runtime.\n", actor.name())
-                .superclass(ParameterizedTypeName.get(
-                        RuntimeTypes.ACTOR_TYPE, actor.name(), actor.ref().name()));
+                .superclass(ParameterizedTypeName.get(RuntimeTypes.ACTOR_TYPE, actor.name(), actor.refClass()));
         MemberEmitter.emitAll(RULES, actor, type);
         addDerivedState(actor, defaultsVersion, type);
         if (defaultsVersion > 1) {
@@ -77,7 +76,7 @@ final class DispatchWriter {
     }
 
     private static ClassName nested(ActorModel actor, String name) {
-        return MemberNames.nested(actor, actor.dispatch().name(), name);
+        return MemberNames.nested(actor, actor.dispatchClass(), name);
     }
 
     // static final CartDispatch TYPE = new CartDispatch();
@@ -87,7 +86,7 @@ final class DispatchWriter {
     // private static final StateType<Cart> STATE = new State();
     // private static final Supervision SUPERVISION = ...;
     private static void addConstants(ActorModel actor, TypeSpec.Builder dispatch) {
-        var name = actor.dispatch().name();
+        var name = actor.dispatchClass();
         dispatch.addField(FieldSpec.builder(name, "TYPE", Modifier.STATIC, Modifier.FINAL)
                 .initializer("new $T()", name)
                 .build());
@@ -211,15 +210,13 @@ final class DispatchWriter {
     //     return new CartContext(cell, ref(cell.target()));
     // }
     private static void addFactories(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(SourceFile.overriding("ref", actor.ref().name())
+        dispatch.addMethod(SourceFile.overriding("ref", actor.refClass())
                 .addParameter(RuntimeTypes.TARGET, "target")
-                .addStatement("return new $T(target)", actor.ref().name())
+                .addStatement("return new $T(target)", actor.refClass())
                 .build());
-        dispatch.addMethod(SourceFile.overriding("context", actor.context().name())
+        dispatch.addMethod(SourceFile.overriding("context", actor.contextClass())
                 .addParameter(RuntimeTypes.ACTOR_CELL, "cell")
-                .addStatement(
-                        "return new $T(cell, ref(cell.target()))",
-                        actor.context().name())
+                .addStatement("return new $T(cell, ref(cell.target()))", actor.contextClass())
                 .build());
     }
 

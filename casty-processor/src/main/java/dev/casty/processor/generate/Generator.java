@@ -45,7 +45,7 @@ public final class Generator {
         }
         // The dispatch class of a private actor wouldn't compile.
         if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
-            var defaults = new KotlinDefaults(actor.dispatch().name());
+            var defaults = new KotlinDefaults(actor.dispatchClass());
             files.add(new GeneratedFile.Source(DispatchWriter.write(compilable, defaults, defaultsVersion, shared)));
             files.addAll(shared.takeFiles());
             defaults.file(actor.declaration()).ifPresent(files::add);

@@ -84,8 +84,7 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     private MethodSpec numberOf() {
         return SourceFile.overriding("numberOf", TypeName.INT)
                 .addParameter(Object.class, "message")
-                .addStatement(
-                        "return $T.numberOfMessage(message)", actor.dispatch().name())
+                .addStatement("return $T.numberOfMessage(message)", actor.dispatchClass())
                 .build();
     }
 

@@ -187,7 +187,7 @@ record InjectionWriter(ActorModel actor, InjectionNames names) {
         var arguments = constructor.arguments().stream().map(Parameter::name).collect(Collectors.joining(", "));
         return constructor.providedParameters().isEmpty()
                 ? CodeBlock.of("() -> new $T($L)", actor.name(), arguments)
-                : CodeBlock.of("$T.make($L)", actor.dispatch().name(), arguments);
+                : CodeBlock.of("$T.make($L)", actor.dispatchClass(), arguments);
     }
 
     /** Returns whether the actor has a dependency that every constructor requires. */

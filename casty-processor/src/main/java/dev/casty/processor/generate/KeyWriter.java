@@ -60,7 +60,7 @@ final class KeyWriter {
                 || !isParsable(actor)) {
             return;
         }
-        var type = ParameterizedTypeName.get(KEY_TYPE, actor.ref().name());
+        var type = ParameterizedTypeName.get(KEY_TYPE, actor.refClass());
         dispatch.addField(FieldSpec.builder(type, "keyType", Modifier.PRIVATE, Modifier.FINAL)
                 .initializer(
                         "new $T<>(this, $S, $L, $T.ofMillis($LL), key -> $T.spec($L))",
@@ -69,7 +69,7 @@ final class KeyWriter {
                         actor.keyLeaves().count(),
                         RuntimeTypes.DURATION,
                         idle.duration().toMillis(),
-                        actor.ref().name(),
+                        actor.refClass(),
                         read(actor.keyParts()))
                 .build());
         dispatch.addMethod(getter("key", type, "keyType"));
@@ -122,7 +122,7 @@ final class KeyWriter {
 
     // static CartRef of(ActorSystem system, Id id) { return CartDispatch.TYPE.key().ref(system, nameOf(id)); }
     private MethodSpec ofSystem() {
-        return withKey(lookup("of", actor.ref().name()).addParameter(SYSTEM, system))
+        return withKey(lookup("of", actor.refClass()).addParameter(SYSTEM, system))
                 .addJavadoc(
                         "Returns a ref to the actor with this key, which its next message activates. Does not block.\n")
                 .addJavadoc("\n@throws IllegalArgumentException if the key is empty, too long or not valid Unicode\n")
@@ -133,7 +133,7 @@ final class KeyWriter {
     // static CartRef of(ActorContext<?> ctx, Id id) { return of(ctx.system(), id); }
     private MethodSpec ofContext() {
         var context = names.newName("ctx");
-        return withKey(lookup("of", actor.ref().name()).addParameter(CONTEXT, context))
+        return withKey(lookup("of", actor.refClass()).addParameter(CONTEXT, context))
                 .addJavadoc("Returns a ref to the actor with this key in the system of another actor.\n")
                 .addStatement("return of($L.system()$L)", context, arguments.isEmpty() ? "" : ", " + arguments)
                 .build();
@@ -209,10 +209,10 @@ final class KeyWriter {
     }
 
     private TypeName containing(Class<?> container) {
-        return ParameterizedTypeName.get(ClassName.get(container), actor.ref().name());
+        return ParameterizedTypeName.get(ClassName.get(container), actor.refClass());
     }
 
     private CodeBlock descriptor() {
-        return CodeBlock.of("$T.TYPE.key()", actor.dispatch().name());
+        return CodeBlock.of("$T.TYPE.key()", actor.dispatchClass());
     }
 }

@@ -36,7 +36,7 @@ final class OnceWriter {
     }
 
     private ClassName nested(String name) {
-        return MemberNames.nested(actor, actor.ref().name(), name);
+        return MemberNames.nested(actor, actor.refClass(), name);
     }
 
     // public Once once(String id) {
@@ -80,7 +80,7 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC)
                 .addField(KEY, "key", Modifier.FINAL)
                 .addMethod(constructor().addStatement("this.key = key").build());
-        var ref = CodeBlock.of("$T.this", actor.ref().name());
+        var ref = CodeBlock.of("$T.this", actor.refClass());
         asks().forEach(each -> type.addMethods(each.ask(each.generic(ref, "askFor"))));
         return type.build();
     }

@@ -41,7 +41,7 @@ final class RefWriter {
     // final class CartRef extends GeneratedRef implements Recipient<CartMessage> {
     static JavaFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
-        var type = file.visibleClassBuilder(actor.ref().name())
+        var type = file.visibleClassBuilder(actor.refClass())
                 .addJavadoc("A reference to a {@link $T} actor, with typed methods to send and ask.\n", actor.name())
                 .superclass(RuntimeTypes.GENERATED_REF);
         soleSealedType(actor)
@@ -92,8 +92,7 @@ final class RefWriter {
                         MethodModifiers.factory(constructor.visibility().narrower(constructor.argumentVisibility())))
                 .addModifiers(Modifier.STATIC)
                 .addTypeVariables(constructor.typeVariables())
-                .returns(ParameterizedTypeName.get(
-                        RuntimeTypes.ACTOR_SPEC, actor.ref().name()))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_SPEC, actor.refClass()))
                 .varargs(constructor.varargs());
         for (var each : constructor.arguments()) {
             method.addParameter(each.type(), each.name());
@@ -102,7 +101,7 @@ final class RefWriter {
         return method.addStatement(
                         "return $T.of($T.TYPE, $L, $L)",
                         RuntimeTypes.ACTOR_SPEC,
-                        actor.dispatch().name(),
+                        actor.dispatchClass(),
                         InjectionWriter.factory(actor, constructor),
                         ArgumentsWriter.arguments(actor, constructor))
                 .build();
@@ -132,12 +131,8 @@ final class RefWriter {
                 .addJavadoc("Returns the codec for refs of this type.\n")
                 .addModifiers(MethodModifiers.factory(actor.declaration().effectiveVisibility()))
                 .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(
-                        RuntimeTypes.CODEC, actor.ref().name()))
-                .addStatement(
-                        "return $T.ref(() -> $T.TYPE)",
-                        RuntimeTypes.REF_CODECS,
-                        actor.dispatch().name())
+                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, actor.refClass()))
+                .addStatement("return $T.ref(() -> $T.TYPE)", RuntimeTypes.REF_CODECS, actor.dispatchClass())
                 .build());
     }
 
@@ -150,7 +145,7 @@ final class RefWriter {
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
                 .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_TYPE, RuntimeTypes.any(), RuntimeTypes.any()))
-                .addStatement("return $T.TYPE", actor.dispatch().name())
+                .addStatement("return $T.TYPE", actor.dispatchClass())
                 .build());
     }
 

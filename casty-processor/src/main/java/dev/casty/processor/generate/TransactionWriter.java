@@ -29,7 +29,7 @@ final class TransactionWriter {
                 || !actor.steps().isEmpty()) {
             return;
         }
-        var name = MemberNames.nested(actor, actor.ref().name(), "InTransaction");
+        var name = MemberNames.nested(actor, actor.refClass(), "InTransaction");
         ref.addMethod(MethodSpec.methodBuilder("within")
                         .addJavadoc("Returns the asks that are part of a transaction, in which this actor must"
                                 + " participate.\n")
@@ -58,7 +58,7 @@ final class TransactionWriter {
                         .addParameter(TRANSACTION, "transaction")
                         .addStatement("this.transaction = transaction")
                         .build());
-        var ref = CodeBlock.of("$T.this", actor.ref().name());
+        var ref = CodeBlock.of("$T.this", actor.refClass());
         OnceWriter.storable(actor)
                 .filter(each -> isAnsweredAtOnce(actor, each))
                 .map(each -> new AskWriter(actor.declaration(), each, "transaction, message"))

@@ -49,7 +49,7 @@ final class ViewWriter {
         this.actor = actor;
         this.view = view;
         row = Objects.requireNonNull(view.row(), "row");
-        query = actor.ref().name().nestedClass("Query");
+        query = actor.refClass().nestedClass("Query");
     }
 
     static void addDescriptor(ActorModel actor, TypeSpec.Builder dispatch) {
@@ -149,13 +149,11 @@ final class ViewWriter {
                 .addJavadoc("A query on the rows of {@link $T}, with filters for its indexed columns.\n", row)
                 .addModifiers(visibility)
                 .addModifiers(Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(QUERY, actor.ref().name(), row))
+                .superclass(ParameterizedTypeName.get(QUERY, actor.refClass(), row))
                 .addMethod(MethodSpec.constructorBuilder()
                         .addModifiers(Modifier.PRIVATE)
                         .addParameter(SYSTEM, "system")
-                        .addStatement(
-                                "super(system, $1T.TYPE.key(), $1T.TYPE.view)",
-                                actor.dispatch().name())
+                        .addStatement("super(system, $1T.TYPE.key(), $1T.TYPE.view)", actor.dispatchClass())
                         .build())
                 .addMethod(MethodSpec.constructorBuilder()
                         .addModifiers(Modifier.PRIVATE)

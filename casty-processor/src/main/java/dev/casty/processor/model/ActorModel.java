@@ -85,6 +85,18 @@ public record ActorModel(
         return declaration.name();
     }
 
+    public ClassName refClass() {
+        return ref.name();
+    }
+
+    public ClassName contextClass() {
+        return context.name();
+    }
+
+    public ClassName dispatchClass() {
+        return dispatch.name();
+    }
+
     public String label() {
         return declaration.label();
     }

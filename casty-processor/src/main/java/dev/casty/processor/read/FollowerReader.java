@@ -91,7 +91,7 @@ record FollowerReader(
             }
         }
         return new Follower(
-                ClassName.get(type), follower.stableName(), follower.ref().name(), origin, "", routes, unhandled);
+                ClassName.get(type), follower.stableName(), follower.refClass(), origin, "", routes, unhandled);
     }
 
     private boolean ignores(TypeElement follower, TypeHierarchy event) {

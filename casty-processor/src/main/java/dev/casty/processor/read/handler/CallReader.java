@@ -81,7 +81,7 @@ public record CallReader(
         return new Receiver(
                 actor.declaration(),
                 actor.stableName(),
-                actor.ref().name(),
+                actor.refClass(),
                 actor.protocol().messages(),
                 actor.serializability(),
                 actor.expectsStoredMessages());

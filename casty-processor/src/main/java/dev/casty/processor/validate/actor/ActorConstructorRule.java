@@ -29,7 +29,7 @@ public final class ActorConstructorRule implements Rule<ActorModel> {
 
     private static boolean isContext(Parameter parameter, ActorModel actor) {
         var type = TypeNames.erased(parameter.type());
-        return type.equals(actor.context().name()) || type.equals(ANY_CONTEXT);
+        return type.equals(actor.contextClass()) || type.equals(ANY_CONTEXT);
     }
 
     private static Violation allPrivate(ActorModel actor) {
@@ -40,18 +40,18 @@ public final class ActorConstructorRule implements Rule<ActorModel> {
                         first.origin(),
                         actor.label() + " has only private constructors, so it cannot be spawned")
                 .help("remove private from the constructor that "
-                        + actor.ref().name().simpleName() + ".spec(...) should call: " + name + "(...)");
+                        + actor.refClass().simpleName() + ".spec(...) should call: " + name + "(...)");
     }
 
     private static Violation context(Parameter parameter, ActorModel actor) {
-        var context = actor.context().name().simpleName();
+        var context = actor.contextClass().simpleName();
         return Violation.of(
                         Code.CONTEXT_IN_CONSTRUCTOR,
                         parameter.origin(),
                         "the constructor of " + actor.label()
                                 + " takes its context, which does not exist until the actor is created")
                 .because("constructor parameters become the parameters of "
-                        + actor.ref().name().simpleName() + ".spec(...)")
+                        + actor.refClass().simpleName() + ".spec(...)")
                 .help("take " + context + " in the handlers that need it, or in a hook:")
                 .withSnippet(MethodStub.of(actor.declaration(), "@OnStart", "void start(" + context + " ctx)"));
     }

@@ -39,7 +39,7 @@ public final class BehaviorClassRule implements Rule<ActorModel> {
                         Code.PRIVATE_BEHAVIOR,
                         declared.origin(),
                         declared.label() + " is a private behavior, so generated code cannot access it")
-                .because(actor.context().name().simpleName() + " declares become("
+                .because(actor.contextClass().simpleName() + " declares become("
                         + declared.name().simpleName() + ")")
                 .help("remove private");
     }

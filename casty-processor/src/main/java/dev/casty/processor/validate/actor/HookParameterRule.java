@@ -42,7 +42,7 @@ public final class HookParameterRule implements Rule<ActorModel> {
     }
 
     private static List<String> supported(Hook.Kind kind, ActorModel actor) {
-        var context = actor.context().name().simpleName() + " ctx";
+        var context = actor.contextClass().simpleName() + " ctx";
         return switch (kind) {
             case ON_START, ON_STOP -> List.of(context);
             case PRE_RESTART -> List.of("Throwable cause", "Object message", context);

@@ -69,7 +69,7 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
 
     private static Violation hidden(Origin origin, String what, String methods, ActorModel actor) {
         return Violation.of(Code.PRIVATE_TYPE, origin, what + " is not accessible to generated code")
-                .because(actor.ref().name().simpleName() + " uses it in " + methods
+                .because(actor.refClass().simpleName() + " uses it in " + methods
                         + ", and is a separate class in the package of "
                         + actor.label())
                 .help("remove private from the type and its enclosing classes, or make them public if they are in"

@@ -72,7 +72,7 @@ public final class ProvidedParameterRule implements Rule<ActorModel> {
         var types = constructor.arguments().stream()
                 .map(each -> formatter.label(each.type()))
                 .toList();
-        var spec = actor.ref().name().simpleName() + ".spec(" + String.join(", ", types) + ")";
+        var spec = actor.refClass().simpleName() + ".spec(" + String.join(", ", types) + ")";
         return Violation.of(
                         Code.SAME_SPEC,
                         constructor.origin(),

@@ -39,7 +39,7 @@ public final class HandlerModifierRule implements Rule<ActorModel> {
                             method.origin(),
                             label + " is private, so generated code cannot call it")
                     .help("remove private; callers only have a "
-                            + actor.ref().name().simpleName() + ", so they still cannot call it");
+                            + actor.refClass().simpleName() + ", so they still cannot call it");
         }
         return Violation.of(
                         Code.PRIVATE_HANDLER,

@@ -69,7 +69,7 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
 
     private static Violation several(Handler handler, ActorModel actor, Parameter extra) {
         var formatter = actor.formatter();
-        var context = actor.context().name().simpleName();
+        var context = actor.contextClass().simpleName();
         return Violation.of(
                         Code.SEVERAL_MESSAGES,
                         extra.origin(),

@@ -23,7 +23,7 @@ public final class ContextParameterCheck {
     }
 
     private static Violation foreign(Method method, ActorModel actor, Parameter parameter) {
-        var own = actor.context().name().simpleName();
+        var own = actor.contextClass().simpleName();
         var violation = Violation.of(
                 Code.FOREIGN_CONTEXT,
                 parameter.origin(),

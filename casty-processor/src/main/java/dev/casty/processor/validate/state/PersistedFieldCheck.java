@@ -61,7 +61,7 @@ final class PersistedFieldCheck {
         return Violation.of(Code.PRIVATE_STATE, field.origin(), fact)
                 .help(
                         (isPrivate ? "remove private" : "make it public") + "; callers only have a "
-                                + actor.ref().name().simpleName() + ", so they still cannot access it;",
+                                + actor.refClass().simpleName() + ", so they still cannot access it;",
                         "if it is not state, mark it transient");
     }
 }
