@@ -1,7 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
-import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.listGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -152,11 +152,9 @@ record ArgumentsWriter(ActorModel actor, CodecTable codecs) {
     //     return List.of("java.lang.String userId");
     // }
     private static MethodSpec constructors(List<Constructor> constructors) {
-        return getter(
+        return listGetter(
                 "constructors",
-                ParameterizedTypeName.get(List.class, String.class),
-                "$T.of($L)",
-                List.class,
+                ClassName.get(String.class),
                 commaSeparated(constructors, each -> CodeBlock.of("$S", signature(each))));
     }
 

@@ -47,7 +47,7 @@ record AskWriter(Declaration owner, Message message, String arguments) {
     private MethodSpec method(String name, TypeName result, CodeBlock callee, boolean hasTimeout) {
         var visibility = message.visibility().narrower(message.replyVisibility());
         var method = MethodSpec.methodBuilder(name)
-                .addModifiers(MethodModifiers.method(owner.effectiveVisibility(), visibility))
+                .addModifiers(MethodModifiers.method(owner, visibility))
                 .returns(result)
                 .addParameter(message.type(), "message");
         if (hasTimeout) {

@@ -48,7 +48,7 @@ final class CallWriter {
                     .addJavadoc(
                             "Delivers a message, and passes its result to {@code $L}",
                             each.method().name())
-                    .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
+                    .addModifiers(MethodModifiers.method(actor.declaration(), visibility))
                     .addParameter(receiver.ref(), "receiver")
                     .addParameter(message.type(), "message")
                     .build();

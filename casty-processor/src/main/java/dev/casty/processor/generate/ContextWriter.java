@@ -66,7 +66,7 @@ final class ContextWriter {
         var reminders = new RemindersWriter(actor);
         var recipient = ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, RuntimeTypes.any());
         Sendable.of(actor).forEach(each -> {
-            var modifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility());
+            var modifiers = MethodModifiers.method(actor.declaration(), each.visibility());
             context.addMethod(timer("schedule", "delay", each.type(), modifiers));
             context.addMethod(timer("tick", "interval", each.type(), modifiers));
             if (actor.durability() instanceof Durable) {
@@ -82,7 +82,7 @@ final class ContextWriter {
     // public Cancellable schedule(Duration delay, CartMessage.AddItem message) {
     //     return scheduleMessage(delay, message);
     // }
-    private static MethodSpec timer(String name, String time, TypeName type, Modifier[] modifiers) {
+    private static MethodSpec timer(String name, String time, TypeName type, List<Modifier> modifiers) {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
                 .returns(RuntimeTypes.CANCELLABLE)
@@ -104,7 +104,7 @@ final class ContextWriter {
     //     watchRecipientMessage(recipient, message);
     // }
     private static MethodSpec trigger(
-            String name, TypeName causeType, String cause, TypeName type, Modifier[] modifiers) {
+            String name, TypeName causeType, String cause, TypeName type, List<Modifier> modifiers) {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
                 .addParameter(causeType, cause)
@@ -116,8 +116,7 @@ final class ContextWriter {
     private static void addBehaviors(ActorModel actor, TypeSpec.Builder context) {
         for (var each : BehaviorNames.of(actor)) {
             var behavior = each.model().declaration();
-            var modifiers =
-                    MethodModifiers.method(actor.declaration().effectiveVisibility(), behavior.effectiveVisibility());
+            var modifiers = MethodModifiers.method(actor.declaration(), behavior.effectiveVisibility());
             context.addMethod(change("become", behavior.name(), actor, each.constant(), modifiers));
             context.addMethod(change("replace", behavior.name(), actor, each.constant(), modifiers));
         }
@@ -127,7 +126,7 @@ final class ContextWriter {
     //     becomeBehavior(behavior, CartDispatch.CHECKED_OUT);
     // }
     private static MethodSpec change(
-            String name, ClassName behavior, ActorModel actor, String constant, Modifier[] modifiers) {
+            String name, ClassName behavior, ActorModel actor, String constant, List<Modifier> modifiers) {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(modifiers)
                 .addParameter(behavior, "behavior")

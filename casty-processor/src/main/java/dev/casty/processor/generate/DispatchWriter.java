@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -165,14 +166,14 @@ final class DispatchWriter {
     // }
     private static void addDescription(ActorModel actor, TypeSpec.Builder dispatch) {
         var actorClass = actor.name();
-        dispatch.addMethod(getter("name", ClassName.get(String.class), "$S", actor.label()));
+        dispatch.addMethod(stringGetter("name", actor.label()));
         dispatch.addMethod(getter(
                 "actorClass",
                 ParameterizedTypeName.get(ClassName.get(Class.class), actorClass),
                 "$T.class",
                 actorClass));
         if (!actor.stableName().equals(actorClass.reflectionName())) {
-            dispatch.addMethod(getter("stableName", ClassName.get(String.class), "$S", actor.stableName()));
+            dispatch.addMethod(stringGetter("stableName", actor.stableName()));
         }
         dispatch.addMethod(getter("messages", RuntimeTypes.MESSAGE_SET, "MESSAGES"));
         dispatch.addMethod(getter("handlers", ParameterizedTypeName.get(RuntimeTypes.HANDLERS, actorClass), "BASE"));

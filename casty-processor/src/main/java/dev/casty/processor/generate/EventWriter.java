@@ -71,8 +71,8 @@ final class EventWriter {
         }
     }
 
-    private static Modifier[] modifiers(ActorModel actor, Emits emits) {
-        return MethodModifiers.method(actor.declaration().effectiveVisibility(), emits.visibility());
+    private static List<Modifier> modifiers(ActorModel actor, Emits emits) {
+        return MethodModifiers.method(actor.declaration(), emits.visibility());
     }
 
     // public void emit(Cart.Event event) {

@@ -1,6 +1,6 @@
 package dev.casty.processor.generate;
 
-import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -70,11 +70,7 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     //     return "Cart.CheckedOut";
     // }
     private MethodSpec name() {
-        return getter(
-                "name",
-                ClassName.get(String.class),
-                "$S",
-                names.model().declaration().label());
+        return stringGetter("name", names.model().declaration().label());
     }
 
     // @Override

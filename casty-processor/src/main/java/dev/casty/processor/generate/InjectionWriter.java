@@ -1,7 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
-import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.listGetter;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
@@ -84,11 +84,9 @@ record InjectionWriter(ActorModel actor, InjectionNames names) {
     //     return List.of(CONSTRUCTOR);
     // }
     private MethodSpec injectedConstructors() {
-        return getter(
+        return listGetter(
                 "injectedConstructors",
-                ParameterizedTypeName.get(ClassName.get(List.class), ACTOR_CONSTRUCTOR),
-                "$T.of($L)",
-                List.class,
+                ACTOR_CONSTRUCTOR,
                 String.join(", ", names.signatures().keySet()));
     }
 
@@ -132,13 +130,9 @@ record InjectionWriter(ActorModel actor, InjectionNames names) {
     //     return List.of(BANK);
     // }
     private static MethodSpec requirements(List<String> constants) {
-        return getter(
+        return listGetter(
                 "requirements",
-                ParameterizedTypeName.get(
-                        ClassName.get(List.class),
-                        ParameterizedTypeName.get(RuntimeTypes.REQUIREMENT, RuntimeTypes.any())),
-                "$T.of($L)",
-                List.class,
+                ParameterizedTypeName.get(RuntimeTypes.REQUIREMENT, RuntimeTypes.any()),
                 String.join(", ", constants));
     }
 

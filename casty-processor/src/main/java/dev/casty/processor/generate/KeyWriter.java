@@ -199,7 +199,6 @@ final class KeyWriter {
         return MethodSpec.methodBuilder(name)
                 .addModifiers(MethodModifiers.factory(
                         actor.declaration().effectiveVisibility().narrower(constructor.argumentVisibility())))
-                .addModifiers(Modifier.STATIC)
                 .returns(result);
     }
 

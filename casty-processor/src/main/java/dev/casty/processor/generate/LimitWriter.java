@@ -1,16 +1,14 @@
 package dev.casty.processor.generate;
 
-import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.listGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.LimitModel;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Objects;
 
 /** Writes the {@code @Limit} settings of an actor's handlers. Adds nothing to an actor without the annotation. */
@@ -45,12 +43,7 @@ final class LimitWriter {
                 .endControlFlow());
         dispatch.addMethod(method.addStatement("return null").build());
         var all = limits.values().stream().map(LimitWriter::settings).distinct().collect(CodeBlock.joining(",$W"));
-        dispatch.addMethod(getter(
-                "limits",
-                ParameterizedTypeName.get(ClassName.get(List.class), SETTINGS),
-                "$T.of($L)",
-                List.class,
-                all));
+        dispatch.addMethod(listGetter("limits", SETTINGS, all));
     }
 
     private static CodeBlock settings(LimitModel limit) {

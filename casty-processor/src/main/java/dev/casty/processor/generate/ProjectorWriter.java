@@ -2,18 +2,20 @@ package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.listGetter;
+import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Method;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -46,9 +48,7 @@ public final class ProjectorWriter {
                                 "super($S, $L$L)",
                                 projection.name(),
                                 projection.partitions(),
-                                projection.emitters().stream()
-                                        .map(each -> CodeBlock.of(", $S", each.stableName()))
-                                        .collect(CodeBlock.joining("")))
+                                CodeLists.moreStrings(projection.emitters(), ProjectionModel.Emitter::stableName))
                         .addStatement(
                                 "this.projection = $T.requireNonNull(projection, $S)", Objects.class, "projection")
                         .build())
@@ -60,7 +60,7 @@ public final class ProjectorWriter {
                 .addMethod(handledEvents(projection))
                 .addMethod(handle(projection));
         if (!projection.partitionBy().isEmpty()) {
-            type.addMethod(getter("partitionBy", STRING, "$S", projection.partitionBy()));
+            type.addMethod(stringGetter("partitionBy", projection.partitionBy()));
         }
         if (projection.hasNamedKey()) {
             type.addMethod(partitionKey(projection));
@@ -85,8 +85,7 @@ public final class ProjectorWriter {
                 .filter(each -> !each.handlers().isEmpty())
                 .map(each -> CodeBlock.of("$S", each.stableName()))
                 .collect(CodeBlock.joining(",$W"));
-        return getter(
-                "handledEvents", ParameterizedTypeName.get(List.class, String.class), "$T.of($L)", List.class, names);
+        return listGetter("handledEvents", STRING, names);
     }
 
     // if (logged.event() instanceof Paid event) { projection.paid(narrow(logged, event), connection.get()); return; }

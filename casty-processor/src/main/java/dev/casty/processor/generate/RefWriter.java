@@ -1,5 +1,6 @@
 package dev.casty.processor.generate;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
@@ -13,8 +14,10 @@ import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.declaration.Visibility;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +93,6 @@ final class RefWriter {
                         actorClass)
                 .addModifiers(
                         MethodModifiers.factory(constructor.visibility().narrower(constructor.argumentVisibility())))
-                .addModifiers(Modifier.STATIC)
                 .addTypeVariables(constructor.typeVariables())
                 .returns(ParameterizedTypeName.get(RuntimeTypes.ACTOR_SPEC, actor.refClass()))
                 .varargs(constructor.varargs());
@@ -112,13 +114,10 @@ final class RefWriter {
         if (!constructor.varargs()) {
             return;
         }
+        var array = constructor.parameters().getLast().type();
         if (constructor.safeVarargs()) {
             method.addAnnotation(SafeVarargs.class).addAnnotation(SourceFile.suppress(Set.of("varargs")));
-        } else if (!constructor
-                .parameters()
-                .getLast()
-                .type()
-                .equals(TypeNames.erased(constructor.parameters().getLast().type()))) {
+        } else if (!array.equals(TypeNames.erased(array))) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
         }
     }
@@ -127,13 +126,18 @@ final class RefWriter {
     //     return RefCodecs.ref(() -> CartDispatch.TYPE);
     // }
     private static void addCodec(ActorModel actor, TypeSpec.Builder ref) {
-        ref.addMethod(MethodSpec.methodBuilder("codec")
+        var codec = CodeBlock.of("ref(() -> $T.TYPE)", actor.dispatchClass());
+        ref.addMethod(codec(actor.declaration(), actor.refClass(), codec));
+    }
+
+    /** Returns the {@code codec} method of an actor's or union's ref, which calls a factory of {@code RefCodecs}. */
+    static MethodSpec codec(Declaration owner, ClassName ref, CodeBlock factory) {
+        return MethodSpec.methodBuilder("codec")
                 .addJavadoc("Returns the codec for refs of this type.\n")
-                .addModifiers(MethodModifiers.factory(actor.declaration().effectiveVisibility()))
-                .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, actor.refClass()))
-                .addStatement("return $T.ref(() -> $T.TYPE)", RuntimeTypes.REF_CODECS, actor.dispatchClass())
-                .build());
+                .addModifiers(MethodModifiers.factory(owner.effectiveVisibility()))
+                .returns(ParameterizedTypeName.get(RuntimeTypes.CODEC, ref))
+                .addStatement("return $T.$L", RuntimeTypes.REF_CODECS, factory)
+                .build();
     }
 
     // @Override
@@ -156,23 +160,18 @@ final class RefWriter {
     private static void addSendsOfSupertypes(ActorModel actor, TypeSpec.Builder ref) {
         var overridden = soleSealedType(actor);
         for (var each : actor.protocol().supertypes()) {
+            var send = send(actor.declaration(), each.type(), each.visibility(), "tell");
             if (overridden.equals(Optional.of(each))) {
-                ref.addMethod(send(each.type(), Modifier.PUBLIC)
-                        .addAnnotation(Override.class)
-                        .build());
-            } else {
-                ref.addMethod(send(
-                                each.type(),
-                                MethodModifiers.method(actor.declaration().effectiveVisibility(), each.visibility()))
-                        .build());
+                send.addModifiers(Modifier.PUBLIC).addAnnotation(Override.class);
             }
+            ref.addMethod(send.build());
         }
     }
 
     private static void addMessages(ActorModel actor, TypeSpec.Builder ref) {
         for (var message : actor.protocol().messages()) {
-            var sendModifiers = MethodModifiers.method(actor.declaration().effectiveVisibility(), message.visibility());
-            ref.addMethod(send(message.type(), sendModifiers).build());
+            var send = send(actor.declaration(), message.type(), message.visibility(), "tell");
+            ref.addMethod(send.build());
             var asks = new AskWriter(actor.declaration(), message, "message");
             ref.addMethods(asks.ask(asks.generic(CodeBlock.of("this"), "askFor")));
             ref.addMethods(asks.askAsync(CodeBlock.of("askLater")));
@@ -182,10 +181,10 @@ final class RefWriter {
     // public void send(CartMessage.AddItem message) {
     //     tell(message);
     // }
-    private static MethodSpec.Builder send(TypeName type, Modifier... modifiers) {
+    static MethodSpec.Builder send(Declaration owner, TypeName type, Visibility visibility, String callee) {
         return MethodSpec.methodBuilder("send")
-                .addModifiers(modifiers)
+                .addModifiers(MethodModifiers.method(owner, visibility))
                 .addParameter(type, "message")
-                .addStatement("tell(message)");
+                .addStatement("$L(message)", callee);
     }
 }

@@ -27,7 +27,7 @@ record RemindersWriter(ActorModel actor) {
     private static final ParameterSpec INTERVAL =
             ParameterSpec.builder(RuntimeTypes.DURATION, "interval").build();
 
-    void add(TypeName message, Modifier[] modifiers, TypeSpec.Builder context) {
+    void add(TypeName message, List<Modifier> modifiers, TypeSpec.Builder context) {
         var label = actor.serializability().formatter().label(message);
         var problem = actor.serializability().problems(label, message).stream()
                 .findFirst()

@@ -2,6 +2,7 @@ package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.listGetter;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
@@ -88,8 +89,7 @@ public final class SagaWriter {
     private static void addNames(String method, List<SagaModel.Step> steps, TypeSpec.Builder dispatch) {
         if (!steps.isEmpty()) {
             var names = commaSeparated(steps, each -> CodeBlock.of("$S", each.name()));
-            dispatch.addMethod(getter(
-                    method, ParameterizedTypeName.get(List.class, String.class), "$T.of($L)", List.class, names));
+            dispatch.addMethod(listGetter(method, ClassName.get(String.class), names));
         }
     }
 

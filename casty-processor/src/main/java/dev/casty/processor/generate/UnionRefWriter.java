@@ -57,7 +57,6 @@ final class UnionRefWriter {
                         union.declaration().name())
                 .superclass(RuntimeTypes.GENERATED_UNION);
         var writer = new UnionRefWriter(union);
-        writer.addFields(type);
         writer.addConstructor(type);
         writer.addFactory(type);
         writer.addCodec(type);
@@ -99,10 +98,7 @@ final class UnionRefWriter {
     }
 
     // private final LoggerRef logger;
-    private void addFields(TypeSpec.Builder type) {
-        fields.forEach(each -> type.addField(each.type(), each.name(), Modifier.PRIVATE, Modifier.FINAL));
-    }
-
+    //
     // private ObserverRef(LoggerRef logger, MetricsRef metrics) {
     //     this.logger = Objects.requireNonNull(logger, "logger");
     //     this.metrics = Objects.requireNonNull(metrics, "metrics");
@@ -110,14 +106,10 @@ final class UnionRefWriter {
     private void addConstructor(TypeSpec.Builder type) {
         var constructor = MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE);
         for (var each : fields) {
+            type.addField(each.type(), each.name(), Modifier.PRIVATE, Modifier.FINAL);
             constructor
                     .addParameter(each.type(), each.name())
-                    .addStatement(
-                            "this.$L = $T.requireNonNull($L, $S)",
-                            each.name(),
-                            RuntimeTypes.OBJECTS,
-                            each.name(),
-                            each.name());
+                    .addStatement("this.$1L = $2T.requireNonNull($1L, $1S)", each.name(), RuntimeTypes.OBJECTS);
         }
         type.addMethod(constructor.build());
     }
@@ -132,7 +124,6 @@ final class UnionRefWriter {
         var factory = MethodSpec.methodBuilder("of")
                 .addJavadoc("Returns a union of these refs.\n")
                 .addModifiers(MethodModifiers.factory(visibility))
-                .addModifiers(Modifier.STATIC)
                 .returns(union.ref().name());
         fields.forEach(each -> factory.addParameter(each.type(), each.name()));
         type.addMethod(factory.addStatement("return new $T($L)", union.ref().name(), fieldNames())
@@ -148,26 +139,16 @@ final class UnionRefWriter {
     private void addCodec(TypeSpec.Builder type) {
         var codecs = commaSeparated(fields, each -> CodeBlock.of("$T.codec()", each.type()));
         var members = fields.stream().map(each -> "union." + each.name()).collect(Collectors.joining(", "));
-        var arguments = new ArrayList<CodeBlock>();
-        for (int i = 0; i < fields.size(); i++) {
-            arguments.add(CodeBlock.of("($T) members.get($L)", fields.get(i).type(), i));
-        }
-        type.addMethod(MethodSpec.methodBuilder("codec")
-                .addJavadoc("Returns the codec for refs of this type.\n")
-                .addModifiers(MethodModifiers.factory(union.declaration().effectiveVisibility()))
-                .addModifiers(Modifier.STATIC)
-                .returns(ParameterizedTypeName.get(
-                        RuntimeTypes.CODEC, union.ref().name()))
-                .addStatement(
-                        "return $T.union($T.of($L), union -> $T.of($L), members -> new $T($L))",
-                        RuntimeTypes.REF_CODECS,
-                        RuntimeTypes.LIST,
-                        codecs,
-                        RuntimeTypes.LIST,
-                        members,
-                        union.ref().name(),
-                        CodeBlock.join(arguments, ", "))
-                .build());
+        var arguments =
+                commaSeparated(fields, each -> CodeBlock.of("($T) members.get($L)", each.type(), fields.indexOf(each)));
+        var codec = CodeBlock.of(
+                "union($1T.of($2L), union -> $1T.of($3L), members -> new $4T($5L))",
+                RuntimeTypes.LIST,
+                codecs,
+                members,
+                union.ref().name(),
+                arguments);
+        type.addMethod(RefWriter.codec(union.declaration(), union.ref().name(), codec));
     }
 
     private String fieldNames() {
@@ -227,7 +208,8 @@ final class UnionRefWriter {
         var seen = new HashSet<ClassName>();
         for (var field : fields) {
             for (var actor : field.actors()) {
-                supertypes(actor, seen).forEach(each -> type.addMethod(send(field, each.type(), each.visibility())));
+                supertypes(actor, seen)
+                        .forEach(each -> type.addMethod(send(field.name(), each.type(), each.visibility())));
                 messages(actor, seen).forEach(each -> addMessage(field, each, type));
             }
         }
@@ -241,15 +223,10 @@ final class UnionRefWriter {
     //     return narrow(type, Event.class);
     // }
     private void addSpanning(TypeSpec.Builder type) {
-        var visibility = union.declaration().effectiveVisibility();
         var arguments = CodeBlock.builder().add("type");
         for (var each : union.spanning()) {
             arguments.add(", $T.class", each.name());
-            type.addMethod(MethodSpec.methodBuilder("send")
-                    .addModifiers(MethodModifiers.method(visibility, each.visibility()))
-                    .addParameter(each.type(), "message")
-                    .addStatement("untyped().send(message)")
-                    .build());
+            type.addMethod(send("untyped()", each.type(), each.visibility()));
         }
         var message = TypeVariableName.get("M");
         type.addMethod(MethodSpec.methodBuilder("as")
@@ -285,7 +262,7 @@ final class UnionRefWriter {
     //     return metrics.askAsync(message, timeout);
     // }
     private void addMessage(Field field, Message message, TypeSpec.Builder type) {
-        type.addMethod(send(field, message.type(), message.visibility()));
+        type.addMethod(send(field.name(), message.type(), message.visibility()));
         if (isReplyAccessible(message)) {
             var asks = new AskWriter(union.declaration(), message, "message");
             type.addMethods(asks.ask(CodeBlock.of("$L.ask", field.name())));
@@ -303,11 +280,8 @@ final class UnionRefWriter {
     // public void send(Logger.LogMessage message) {
     //     logger.send(message);
     // }
-    private MethodSpec send(Field field, TypeName type, Visibility visibility) {
-        return MethodSpec.methodBuilder("send")
-                .addModifiers(MethodModifiers.method(union.declaration().effectiveVisibility(), visibility))
-                .addParameter(type, "message")
-                .addStatement("$L.send(message)", field.name())
+    private MethodSpec send(String receiver, TypeName type, Visibility visibility) {
+        return RefWriter.send(union.declaration(), type, visibility, receiver + ".send")
                 .build();
     }
 }

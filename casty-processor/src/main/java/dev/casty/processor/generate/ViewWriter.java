@@ -10,6 +10,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
@@ -127,28 +128,25 @@ final class ViewWriter {
                         column.stableName(),
                         column.type(),
                         column.isIndexed(),
-                        constants.stream()
-                                .map(each -> CodeBlock.of(", $S", each))
-                                .collect(CodeBlock.joining("")));
+                        CodeLists.moreStrings(constants, each -> each));
     }
 
     // static Query view(ActorSystem system) { return new Query(system); }
     // static final class Query extends ViewQuery<CustomerRef, Row> { ... }
     private void addQuery(TypeSpec.Builder ref) {
-        var visibility = MethodModifiers.factory(
+        var modifiers = MethodModifiers.factory(
                 actor.declaration().effectiveVisibility().narrower(view.rowVisibility()));
         ref.addMethod(MethodSpec.methodBuilder("view")
                 .addJavadoc("Returns the query for all rows of this class's view. Does not block.\n")
-                .addModifiers(visibility)
-                .addModifiers(Modifier.STATIC)
+                .addModifiers(modifiers)
                 .addParameter(SYSTEM, "system")
                 .returns(query)
                 .addStatement("return new $T(system)", query)
                 .build());
         var type = TypeSpec.classBuilder(query)
                 .addJavadoc("A query on the rows of {@link $T}, with filters for its indexed columns.\n", row)
-                .addModifiers(visibility)
-                .addModifiers(Modifier.STATIC, Modifier.FINAL)
+                .addModifiers(modifiers.toArray(Modifier[]::new))
+                .addModifiers(Modifier.FINAL)
                 .superclass(ParameterizedTypeName.get(QUERY, actor.refClass(), row))
                 .addMethod(MethodSpec.constructorBuilder()
                         .addModifiers(Modifier.PRIVATE)

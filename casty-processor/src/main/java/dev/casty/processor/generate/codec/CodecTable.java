@@ -9,6 +9,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
@@ -156,9 +157,7 @@ public final class CodecTable {
     private static CodeBlock enumeration(ClassName type, List<Constant> constants) {
         var names = constants.stream().allMatch(each -> each.name().equals(each.stableName()))
                 ? CodeBlock.of("")
-                : constants.stream()
-                        .map(each -> CodeBlock.of(", $S", each.stableName()))
-                        .collect(CodeBlock.joining(""));
+                : CodeLists.moreStrings(constants, Constant::stableName);
         return CodeBlock.of(
                 "$T.enumeration($T.class, $L.values()$L)", RuntimeTypes.CODECS, type, unshadowed(type), names);
     }

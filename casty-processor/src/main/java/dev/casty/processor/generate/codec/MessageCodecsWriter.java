@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
@@ -72,9 +73,8 @@ public record MessageCodecsWriter(ActorModel actor, CodecTable codecs) {
     private CodeBlock emittedCodec(List<FollowedType> followed) {
         var code = CodeBlock.builder().add("new $T($L)", EMITTED_CODEC, codecs.codec(POSITION));
         for (var each : followed) {
-            code.add(".and($T.class, $L, $S", each.name(), codecs.codec(each.name()), each.stableName());
-            each.aliases().forEach(alias -> code.add(", $S", alias));
-            code.add(")");
+            var aliases = CodeLists.moreStrings(each.aliases(), alias -> alias);
+            code.add(".and($T.class, $L, $S$L)", each.name(), codecs.codec(each.name()), each.stableName(), aliases);
         }
         return code.build();
     }

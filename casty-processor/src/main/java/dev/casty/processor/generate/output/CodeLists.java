@@ -21,4 +21,11 @@ public final class CodeLists {
             method.nextControlFlow("else $L", condition);
         }
     }
+
+    /** Returns a string literal for each item with a leading comma, to continue an argument list. */
+    public static <T> CodeBlock moreStrings(Collection<T> items, Function<T, String> text) {
+        return items.stream()
+                .map(each -> CodeBlock.of(", $S", text.apply(each)))
+                .collect(CodeBlock.joining(""));
+    }
 }

@@ -6,6 +6,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.model.declaration.Declaration;
@@ -82,6 +83,17 @@ public record SourceFile(Declaration owner, Set<String> javaLangNames, Set<Strin
         return overriding(name, returnType)
                 .addStatement("return " + value, arguments)
                 .build();
+    }
+
+    /** Returns an overriding method that returns a string literal. */
+    public static MethodSpec stringGetter(String name, String value) {
+        return getter(name, ClassName.get(String.class), "$S", value);
+    }
+
+    /** Returns an overriding method that returns a list of the given comma-separated expressions. */
+    public static MethodSpec listGetter(String name, TypeName elementType, Object elements) {
+        var type = ParameterizedTypeName.get(RuntimeTypes.LIST, elementType);
+        return getter(name, type, "$T.of($L)", RuntimeTypes.LIST, elements);
     }
 
     public static AnnotationSpec suppress(Set<String> warnings) {

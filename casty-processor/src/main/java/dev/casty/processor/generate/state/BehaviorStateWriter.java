@@ -1,9 +1,8 @@
 package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
-import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
@@ -48,11 +47,7 @@ record BehaviorStateWriter(ActorModel actor, List<BehaviorState> persisted, Code
     //     return "<CheckedOut:(at:i)>|";
     // }
     private MethodSpec signature() {
-        return getter(
-                "behaviorSignature",
-                ClassName.get(String.class),
-                "$S",
-                SignatureWriter.ofBehaviors(codecs.types(), persisted));
+        return stringGetter("behaviorSignature", SignatureWriter.ofBehaviors(codecs.types(), persisted));
     }
 
     // @Override

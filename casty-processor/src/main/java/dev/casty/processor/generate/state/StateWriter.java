@@ -2,6 +2,7 @@ package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 import static dev.casty.processor.generate.output.SourceFile.getter;
+import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -41,7 +42,7 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
                 .addMethod(MethodSpec.constructorBuilder()
                         .addStatement("super($L)", fieldNames())
                         .build())
-                .addMethod(getter("name", ClassName.get(String.class), "$S", durable.stableName()));
+                .addMethod(stringGetter("name", durable.stableName()));
         if (durable.isCustom() || !durable.persisted().isEmpty()) {
             state.addMethod(signatures());
         }
