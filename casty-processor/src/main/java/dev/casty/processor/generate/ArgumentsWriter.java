@@ -2,6 +2,7 @@ package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 import static dev.casty.processor.generate.output.SourceFile.listGetter;
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -90,9 +91,7 @@ record ArgumentsWriter(ActorModel actor, CodecTable codecs) {
         if (!cases.isEmpty()) {
             dispatch.addMethod(SourceFile.overriding("argumentSignature", ClassName.get(String.class))
                     .addParameter(String.class, "constructor")
-                    .addCode("return switch (constructor) {\n$>")
-                    .addCode(cases.build())
-                    .addCode("default -> super.argumentSignature(constructor);\n$<};\n")
+                    .addCode(returnSwitch("constructor", cases, "super.argumentSignature(constructor)"))
                     .build());
         }
     }

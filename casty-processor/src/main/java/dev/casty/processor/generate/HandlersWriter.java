@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import static dev.casty.processor.generate.output.SourceFile.stringGetter;
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -12,6 +13,7 @@ import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.output.Switches;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Handled;
@@ -19,7 +21,6 @@ import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Reply;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,25 +35,19 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     /** The maximum number of messages per method. A case takes up to 40 bytes. */
     private static final int MAX_CASES = 128;
 
-    /** The messages that share one case body. */
-    private record Branch(CodeBlock body, List<Integer> numbers) {
-        String labels() {
-            return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        }
-    }
-
     // private static final class CheckedOutHandlers extends Handlers<Cart.CheckedOut> {
     TypeSpec write() {
         var type = SourceFile.nestedClass(names.handlers())
                 .superclass(ParameterizedTypeName.get(RuntimeTypes.HANDLERS, receiverClass()));
         type.addMethod(name());
         type.addMethod(numberOf());
-        var branches = branches();
+        Map<CodeBlock, List<Integer>> branches =
+                Switches.numbersByResult(cases(), each -> !each.handled().isEmpty(), this::body);
+        var handle = signature("handle").addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
         if (cases().size() <= MAX_CASES) {
-            type.addMethod(
-                    handle(signature("handle").addAnnotation(Override.class).addModifiers(Modifier.PUBLIC), branches));
+            type.addMethod(handle(handle, branches, 0));
         } else {
-            addSplitHandle(type, branches);
+            addSplitHandle(type, handle, branches);
         }
         return type.addMethod(handlerOf()).build();
     }
@@ -104,21 +99,24 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     //         return Outcome.UNHANDLED;
     //     }
     // }
-    private MethodSpec handle(MethodSpec.Builder method, List<Branch> branches) {
-        if (branches.isEmpty()) {
+    private MethodSpec handle(MethodSpec.Builder method, Map<CodeBlock, List<Integer>> branches, int part) {
+        var code = CodeBlock.builder();
+        branches.forEach((body, all) -> {
+            var numbers = all.stream().filter(each -> each / MAX_CASES == part).toList();
+            if (!numbers.isEmpty()) {
+                code.add("case $L -> {\n$>$L$<}\n", Switches.labels(numbers), body);
+            }
+        });
+        if (code.isEmpty()) {
             return method.addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME)
                     .build();
         }
         if (isUnchecked()) {
             method.addAnnotation(SourceFile.suppress(Set.of("unchecked")));
         }
-        method.beginControlFlow("switch (message)");
-        for (var each : branches) {
-            method.beginControlFlow("case $L ->", each.labels())
-                    .addCode(each.body())
-                    .endControlFlow();
-        }
-        return method.beginControlFlow("default ->")
+        return method.beginControlFlow("switch (message)")
+                .addCode(code.build())
+                .beginControlFlow("default ->")
                 .addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME)
                 .endControlFlow()
                 .endControlFlow()
@@ -130,49 +128,17 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     //     case 1 -> handleFrom128(receiver, message, body, context);
     //     default -> Outcome.UNHANDLED;
     // };
-    private void addSplitHandle(TypeSpec.Builder type, List<Branch> branches) {
-        var code = CodeBlock.builder()
-                .add("return switch (message / $L) {\n", MAX_CASES)
-                .indent();
+    private void addSplitHandle(
+            TypeSpec.Builder type, MethodSpec.Builder handle, Map<CodeBlock, List<Integer>> branches) {
+        var calls = CodeBlock.builder();
         var methods = new ArrayList<MethodSpec>();
-        for (int from = 0; from < cases().size(); from += MAX_CASES) {
-            var name = "handleFrom" + from;
-            code.add("case $L -> $L(receiver, message, body, context);\n", from / MAX_CASES, name);
-            methods.add(handle(signature(name).addModifiers(Modifier.PRIVATE), range(branches, from)));
+        for (int part = 0; part * MAX_CASES < cases().size(); part++) {
+            var name = "handleFrom" + part * MAX_CASES;
+            calls.add("case $L -> $L(receiver, message, body, context);\n", part, name);
+            methods.add(handle(signature(name).addModifiers(Modifier.PRIVATE), branches, part));
         }
-        code.add("default -> $T.UNHANDLED;\n", RuntimeTypes.OUTCOME).unindent().add("};\n");
-        type.addMethod(signature("handle")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PUBLIC)
-                .addCode(code.build())
-                .build());
-        type.addMethods(methods);
-    }
-
-    private static List<Branch> range(List<Branch> branches, int from) {
-        var within = new ArrayList<Branch>();
-        for (var each : branches) {
-            var numbers = each.numbers().stream()
-                    .filter(number -> number >= from && number < from + MAX_CASES)
-                    .toList();
-            if (!numbers.isEmpty()) {
-                within.add(new Branch(each.body(), numbers));
-            }
-        }
-        return within;
-    }
-
-    private List<Branch> branches() {
-        var numbers = new LinkedHashMap<CodeBlock, List<Integer>>();
-        for (int number = 0; number < cases().size(); number++) {
-            var each = cases().get(number);
-            if (!each.handled().isEmpty()) {
-                numbers.computeIfAbsent(body(each), any -> new ArrayList<>()).add(number);
-            }
-        }
-        return numbers.entrySet().stream()
-                .map(each -> new Branch(each.getKey(), each.getValue()))
-                .toList();
+        handle.addCode(returnSwitch("message / " + MAX_CASES, calls, "$T.UNHANDLED", RuntimeTypes.OUTCOME));
+        type.addMethod(handle.build()).addMethods(methods);
     }
 
     // if (((Emitted<?>) body).event() instanceof Cart.Event) {
@@ -228,30 +194,16 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     //     };
     // }
     private MethodSpec handlerOf() {
-        var method =
-                SourceFile.overriding("handlerOf", ClassName.get(String.class)).addParameter(TypeName.INT, "message");
-        var labels = labels();
-        if (labels.isEmpty()) {
-            return method.addStatement("return $S", "").build();
-        }
-        var code = CodeBlock.builder().add("return switch (message) {\n").indent();
-        labels.forEach((label, numbers) -> code.add("case $L -> $S;\n", numbers, label));
-        return method.addCode(
-                        code.add("default -> $S;\n", "").unindent().add("};\n").build())
+        var labels = Switches.cases(cases(), each -> !each.handled().isEmpty(), HandlersWriter::label);
+        return SourceFile.overriding("handlerOf", ClassName.get(String.class))
+                .addParameter(TypeName.INT, "message")
+                .addCode(
+                        labels.isEmpty() ? CodeBlock.of("return $S;\n", "") : returnSwitch("message", labels, "$S", ""))
                 .build();
     }
 
-    /** Maps each handler's label to its comma-separated message numbers. */
-    private Map<String, String> labels() {
-        var labels = new LinkedHashMap<String, String>();
-        for (int number = 0; number < cases().size(); number++) {
-            var label = cases().get(number).handled().stream()
-                    .map(each -> each.handler().label())
-                    .collect(Collectors.joining(" or "));
-            if (!label.isEmpty()) {
-                labels.merge(label, String.valueOf(number), (before, added) -> before + ", " + added);
-            }
-        }
-        return labels;
+    private static CodeBlock label(Case selected) {
+        var handlers = selected.handled().stream().map(each -> each.handler().label());
+        return CodeBlock.of("$S", handlers.collect(Collectors.joining(" or ")));
     }
 }

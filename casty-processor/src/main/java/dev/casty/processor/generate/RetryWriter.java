@@ -1,6 +1,6 @@
 package dev.casty.processor.generate;
 
-import static java.util.stream.Collectors.joining;
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
@@ -9,8 +9,8 @@ import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.output.Switches;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.RetriedMessage;
 import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.RetryModel.AbortOn;
@@ -18,11 +18,11 @@ import dev.casty.processor.model.RetryModel.MaxAttempts;
 import dev.casty.processor.model.RetryModel.Multiplier;
 import dev.casty.processor.model.RetryModel.Setting;
 import dev.casty.processor.model.RetryModel.Time;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Writes the {@code @Retry} settings of an actor's handlers. Adds nothing to an actor without the annotation. */
 final class RetryWriter {
@@ -43,20 +43,18 @@ final class RetryWriter {
             return;
         }
         var names = constantNames(actor);
-        var body = CodeBlock.builder().add("return switch (message) {\n$>");
+        var cases = CodeBlock.builder();
         for (var messages : groups) {
             var first = messages.getFirst();
             var constant =
                     names.newName(CodecNames.constant(first.handler().method().name()) + "_RETRY");
             dispatch.addField(SourceFile.constant(RuntimeTypes.RETRY_SETTINGS, constant, settings(first.retry())));
-            var numbers =
-                    messages.stream().map(each -> String.valueOf(each.number())).collect(joining(", "));
-            body.add("case $L -> $L;\n", numbers, constant);
+            var numbers = messages.stream().map(RetriedMessage::number).toList();
+            cases.add("case $L -> $L;\n", Switches.labels(numbers), constant);
         }
         dispatch.addMethod(SourceFile.overriding("retry", RuntimeTypes.RETRY_SETTINGS)
                 .addParameter(int.class, "message")
-                .addCode(body.add("default -> $T.NONE;\n$<};\n", RuntimeTypes.RETRY_SETTINGS)
-                        .build())
+                .addCode(returnSwitch("message", cases, "$T.NONE", RuntimeTypes.RETRY_SETTINGS))
                 .build());
     }
 
@@ -64,11 +62,9 @@ final class RetryWriter {
     private static Collection<List<RetriedMessage>> groupedByHandler(ActorModel actor) {
         var byNumber = new TreeMap<Integer, RetriedMessage>();
         RetriedMessage.of(actor).forEach(each -> byNumber.putIfAbsent(each.number(), each));
-        var groups = new LinkedHashMap<Handler, List<RetriedMessage>>();
-        for (var each : byNumber.values()) {
-            groups.computeIfAbsent(each.handler(), any -> new ArrayList<>()).add(each);
-        }
-        return groups.values();
+        return byNumber.values().stream()
+                .collect(Collectors.groupingBy(RetriedMessage::handler, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     private static NameAllocator constantNames(ActorModel actor) {

@@ -1,17 +1,19 @@
 package dev.casty.processor.generate.state;
 
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
+
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.output.Switches;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Sharing;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.Immutability;
 import dev.casty.processor.model.type.TypeTable;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,25 +42,18 @@ record CollectionTraitsWriter(TypeTable types, List<Field> fields) {
     //         default -> super.mayHaveImmutableElements(field);
     //     };
     private void add(TypeSpec.Builder state, String name, Predicate<Field> applies, Function<Field, CodeBlock> result) {
-        var cases = new LinkedHashMap<CodeBlock, String>();
-        for (int number = 0; number < fields.size(); number++) {
-            var field = fields.get(number);
-            boolean isCompared = Detection.of(types, field) == Detection.ENCODING
-                    && Detection.collection(types, field).isPresent();
-            if (isCompared && applies.test(field)) {
-                cases.merge(result.apply(field), String.valueOf(number), (earlier, next) -> earlier + ", " + next);
-            }
+        var cases = Switches.cases(fields, each -> isComparedCollection(each) && applies.test(each), result);
+        if (!cases.isEmpty()) {
+            state.addMethod(SourceFile.overriding(name, TypeName.BOOLEAN)
+                    .addParameter(TypeName.INT, "field")
+                    .addCode(returnSwitch("field", cases, "super.$L(field)", name))
+                    .build());
         }
-        if (cases.isEmpty()) {
-            return;
-        }
-        var method = SourceFile.overriding(name, TypeName.BOOLEAN)
-                .addParameter(TypeName.INT, "field")
-                .addCode("return switch (field) {\n$>");
-        cases.forEach((value, labels) -> method.addStatement("case $L -> $L", labels, value));
-        state.addMethod(method.addStatement("default -> super.$L(field)", name)
-                .addCode("$<};\n")
-                .build());
+    }
+
+    private boolean isComparedCollection(Field field) {
+        return Detection.of(types, field) == Detection.ENCODING
+                && Detection.collection(types, field).isPresent();
     }
 
     private CodeBlock hasPlainAccessors(Field field) {

@@ -1,6 +1,7 @@
 package dev.casty.processor.generate.state;
 
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -11,44 +12,29 @@ import dev.casty.processor.generate.codec.CodecTable;
 import dev.casty.processor.generate.codec.ValueCode;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.generate.output.Switches;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Sharing;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Generates the code that detects changes to a durable actor's fields, and that serializes and restores them. */
-final class FieldStateWriter {
-    private final ActorModel actor;
-    private final List<Field> fields;
-    private final CodecTable codecs;
-    private final ValueCode values;
-    /** The field indexes, grouped by change detection strategy. */
-    private final Map<Detection, List<Integer>> numbers = new EnumMap<>(Detection.class);
-
-    FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs) {
-        this.actor = actor;
-        this.fields = fields;
-        this.codecs = codecs;
-        values = codecs.values();
-        for (int number = 0; number < fields.size(); number++) {
-            var detection = Detection.of(codecs.types(), fields.get(number));
-            numbers.computeIfAbsent(detection, any -> new ArrayList<>()).add(number);
-        }
-    }
+record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs) {
 
     void emit(TypeSpec.Builder state) {
-        state.addMethod(detection());
+        var numbers =
+                Switches.numbersByResult(fields, each -> detectionOf(each) != Detection.ENCODING, this::detectionOf);
+        state.addMethod(detection(numbers));
         if (numbers.containsKey(Detection.BITS)) {
             state.addMethod(choose("bits", TypeName.LONG, Detection.BITS, FieldStateWriter::bitsOf));
         }
@@ -110,26 +96,21 @@ final class FieldStateWriter {
     //         case 1 -> Detection.BITS;
     //         default -> Detection.ENCODING;
     //     };
-    private MethodSpec detection() {
-        var method = SourceFile.overriding("detection", RuntimeTypes.DETECTION).addParameter(TypeName.INT, "field");
-        if (numbers.keySet().stream().allMatch(each -> each == Detection.ENCODING)) {
-            return method.addStatement("return $T.ENCODING", RuntimeTypes.DETECTION)
-                    .build();
+    static MethodSpec detection(Map<Detection, List<Integer>> numbers) {
+        var type = RuntimeTypes.DETECTION;
+        var method = SourceFile.overriding("detection", type).addParameter(TypeName.INT, "field");
+        if (numbers.isEmpty()) {
+            return method.addStatement("return $T.ENCODING", type).build();
         }
-        method.addCode("return switch (field) {\n$>");
-        numbers.forEach((detection, several) -> {
-            if (detection != Detection.ENCODING) {
-                var labels = several.stream().map(each -> CodeBlock.of("$L", each));
-                method.addStatement(
-                        "case $L -> $T.$L",
-                        labels.collect(CodeBlock.joining(", ")),
-                        RuntimeTypes.DETECTION,
-                        detection.name());
-            }
-        });
-        return method.addStatement("default -> $T.ENCODING", RuntimeTypes.DETECTION)
-                .addCode("$<};\n")
-                .build();
+        var cases = CodeBlock.builder();
+        for (var each : new TreeMap<>(numbers).entrySet()) {
+            cases.addStatement("case $L -> $T.$L", Switches.labels(each.getValue()), type, each.getKey());
+        }
+        return method.addCode(returnSwitch("field", cases, "$T.ENCODING", type)).build();
+    }
+
+    private Detection detectionOf(Field field) {
+        return Detection.of(codecs.types(), field);
     }
 
     // @Override
@@ -140,22 +121,19 @@ final class FieldStateWriter {
     //     };
     private MethodSpec choose(String name, TypeName type, Detection detection, Function<Field, CodeBlock> of) {
         return select(
-                perField(name, type),
-                each -> Detection.of(codecs.types(), each) == detection,
-                of,
-                "super." + name + "(actor, field)");
+                perField(name, type), each -> detectionOf(each) == detection, of, "super." + name + "(actor, field)");
     }
 
     /** Completes a method with a switch expression that has a case for each field that {@code hasCase} accepts. */
     private MethodSpec select(
             MethodSpec.Builder method, Predicate<Field> hasCase, Function<Field, CodeBlock> value, String otherwise) {
-        method.addCode("return switch (field) {\n$>");
+        var cases = CodeBlock.builder();
         for (int number = 0; number < fields.size(); number++) {
             if (hasCase.test(fields.get(number))) {
-                method.addStatement("case $L -> $L", number, value.apply(fields.get(number)));
+                cases.addStatement("case $L -> $L", number, value.apply(fields.get(number)));
             }
         }
-        return method.addStatement("default -> $L", otherwise).addCode("$<};\n").build();
+        return method.addCode(returnSwitch("field", cases, otherwise)).build();
     }
 
     private static CodeBlock bitsOf(Field field) {
@@ -219,7 +197,7 @@ final class FieldStateWriter {
         }
         return mayNeedComparator(field)
                 ? CodeBlock.of("writeAs(out, $L, $L)", plain, sortedCodec(field))
-                : values.write(field.type(), value);
+                : codecs.values().write(field.type(), value);
     }
 
     // dependsOnInitialOrder(actor, field) ? Encoding.MAP_OF_LONG_TO_BID : Encoding.SORTED_MAP_OF_LONG_TO_BID
@@ -264,7 +242,7 @@ final class FieldStateWriter {
             return CodeBlock.of("refill($L, in, $L)", kept, refillCodec(field));
         }
         if (!isCollection(field)) {
-            return CodeBlock.of("$L = $L", value, values.read(field.type()));
+            return CodeBlock.of("$L = $L", value, codecs.values().read(field.type()));
         }
         var inPlace = isInPlace ? "InPlace" : "";
         var refilled = CodeBlock.of("refilled$L($L, in.unpackNullable($L))", inPlace, kept, codecs.codec(field.type()));

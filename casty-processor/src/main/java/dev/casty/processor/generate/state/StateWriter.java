@@ -3,6 +3,7 @@ package dev.casty.processor.generate.state;
 import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 import static dev.casty.processor.generate.output.SourceFile.getter;
 import static dev.casty.processor.generate.output.SourceFile.stringGetter;
+import static dev.casty.processor.generate.output.Switches.returnSwitch;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -20,6 +21,7 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -89,14 +91,13 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
                 : durable.inRecoveryOrder().stream()
                         .map(each -> SignatureWriter.of(codecs.types(), each.type(), each.isSensitive()))
                         .toList();
-        var method =
-                SourceFile.overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
-        method.addCode("return switch (field) {\n$>");
+        var cases = CodeBlock.builder();
         for (int field = 0; field < signatures.size(); field++) {
-            method.addStatement("case $L -> $S", field, signatures.get(field));
+            cases.addStatement("case $L -> $S", field, signatures.get(field));
         }
-        return method.addStatement("default -> super.signature(field)")
-                .addCode("$<};\n")
+        return SourceFile.overriding("signature", ClassName.get(String.class))
+                .addParameter(TypeName.INT, "field")
+                .addCode(returnSwitch("field", cases, "super.signature(field)"))
                 .build();
     }
 
@@ -116,10 +117,7 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
     // }
     private void addCustom(Method save, Method load, TypeSpec.Builder state) {
         var type = save.returnType().box();
-        state.addMethod(SourceFile.overriding("detection", RuntimeTypes.DETECTION)
-                .addParameter(TypeName.INT, "field")
-                .addStatement("return $T.ENCODING", RuntimeTypes.DETECTION)
-                .build());
+        state.addMethod(FieldStateWriter.detection(Map.of()));
         var write = perField("write")
                 .addParameter(RuntimeTypes.PACKER, "out")
                 .addStatement(codecs.values().write(type, CodeBlock.of("saved(actor::$L)", save.name())));
