@@ -165,14 +165,11 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
     }
 
     private List<Hook> hooks() {
-        var hooks = new ArrayList<Hook>();
-        for (var kind : Hook.Kind.values()) {
-            actor.hooks(kind).stream()
-                    .filter(ErrorRecovery::isCallableHook)
-                    .findFirst()
-                    .ifPresent(hooks::add);
-        }
-        return hooks;
+        return Stream.of(Hook.Kind.values())
+                .flatMap(kind -> actor.hooks(kind).stream()
+                        .filter(ErrorRecovery::isCallableHook)
+                        .limit(1))
+                .toList();
     }
 
     private static boolean isCallableHook(Hook hook) {

@@ -45,17 +45,10 @@ record DurabilityReader(Compilation compilation, TypeReader types, TypeElement a
 
     Durability read(
             TypeHierarchy hierarchy, List<TypeElement> behaviors, List<Members.Member> members, MethodReader methods) {
-        return Annotations.find(actor, KnownTypes.DURABLE)
-                .map(each -> read(each, hierarchy, behaviors, members, methods))
-                .orElse(new Transient());
-    }
-
-    private Durability read(
-            AnnotationMirror annotation,
-            TypeHierarchy hierarchy,
-            List<TypeElement> behaviors,
-            List<Members.Member> members,
-            MethodReader methods) {
+        var annotation = Annotations.find(actor, KnownTypes.DURABLE).orElse(null);
+        if (annotation == null) {
+            return new Transient();
+        }
         Members.annotated(members, KnownTypes.SAVE_STATE)
                 .forEach(each -> table.add(methods.typeOf(each.method()).getReturnType(), each.method()));
         var saves = methods.readAll(members, KnownTypes.SAVE_STATE);

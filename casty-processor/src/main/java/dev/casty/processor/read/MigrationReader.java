@@ -74,11 +74,9 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
     }
 
     private static Set<String> sameMeaning(AnnotationMirror annotation) {
-        return Annotations.values(annotation, "sameMeaning").stream()
-                .flatMap(each -> each.getValue() instanceof DeclaredType type && type.getKind() == TypeKind.DECLARED
-                        ? Stream.of(
-                                ClassName.get((TypeElement) type.asElement()).reflectionName())
-                        : Stream.empty())
+        return Annotations.values(annotation, "sameMeaning", DeclaredType.class)
+                .filter(each -> each.getKind() == TypeKind.DECLARED)
+                .map(each -> ClassName.get((TypeElement) each.asElement()).reflectionName())
                 .collect(Collectors.toUnmodifiableSet());
     }
 

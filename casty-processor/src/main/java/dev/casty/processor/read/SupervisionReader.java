@@ -68,9 +68,7 @@ record SupervisionReader(TypeReader types, TypeElement actor, AnnotationMirror a
     /** The compiler itself reports a value of the wrong type. */
     private <T> Value<T> read(AnnotationValue value, T otherwise, Function<Object, Optional<T>> reading) {
         var read = reading.apply(value.getValue());
-        if (read.isEmpty()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(read.isPresent());
         return new Value<>(read.orElse(otherwise), Origin.of(actor, annotation, value));
     }
 

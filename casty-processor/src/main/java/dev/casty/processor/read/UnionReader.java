@@ -51,9 +51,7 @@ public final class UnionReader {
 
     private UnionModel read() {
         var annotation = Annotations.find(union, KnownTypes.UNION).orElseThrow();
-        if (Annotations.value(annotation, "value").isEmpty()) {
-            types.markUnresolved();
-        }
+        types.markUnresolvedUnless(Annotations.value(annotation, "value").isPresent());
         var members = new ArrayList<Member>();
         for (var value : Annotations.values(annotation, "value")) {
             members.addAll(member(annotation, value));

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.TypeShape.Constant;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -13,6 +14,7 @@ import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +77,8 @@ record ViewReader(Compilation compilation, TypeReader types, MethodReader method
                     row.getKind() == ElementKind.RECORD ? name : "component" + (columns.size() + 1),
                     types.read(field.asType(), field).name(),
                     type.filter(each -> each.getKind() == ElementKind.ENUM)
-                            .map(ViewReader::constants)
+                            .map(TypeTableReader::constants)
+                            .map(all -> all.stream().map(Constant::stableName).toList())
                             .orElse(null),
                     Annotations.has(field, INDEXED),
                     Stream.concat(Stream.of(field, row), type.stream())
@@ -83,12 +86,5 @@ record ViewReader(Compilation compilation, TypeReader types, MethodReader method
                     types.origin(field)));
         }
         return columns;
-    }
-
-    private static List<String> constants(TypeElement type) {
-        return type.getEnclosedElements().stream()
-                .filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
-                .map(StableNames::of)
-                .toList();
     }
 }

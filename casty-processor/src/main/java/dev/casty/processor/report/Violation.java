@@ -1,8 +1,8 @@
 package dev.casty.processor.report;
 
 import dev.casty.processor.model.declaration.Origin;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An immutable description of a problem in the user's code, which a validator returns and the {@link Reporter} prints.
@@ -58,8 +58,6 @@ public record Violation(
     }
 
     private static List<String> joined(List<String> some, List<String> more) {
-        var all = new ArrayList<>(some);
-        all.addAll(more);
-        return all;
+        return Stream.concat(some.stream(), more.stream()).toList();
     }
 }

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +49,7 @@ final class LinearizationSearch<S, I, O> {
     private record Configuration<S>(int first, BitSet later, BitSet unknown, S state) {}
 
     /** A linearized operation, with the state before it and the alternatives to try when backtracking. */
-    private record Frame<S>(int operation, S before, Choices choices) {}
-
-    /** The operations that can come next, and how many of them have been tried. */
-    private static final class Choices {
-        private final int[] operations;
-        private int tried;
-
-        Choices(int[] operations) {
-            this.operations = operations;
-        }
-    }
+    private record Frame<S>(int operation, S before, Iterator<Integer> choices) {}
 
     LinearizationSearch(List<Operation<I, O>> all, Model<S, I, O> model, long maxSteps) {
         this.model = model;
@@ -91,8 +82,8 @@ final class LinearizationSearch<S, I, O> {
                 saveIfLongest(state);
                 return Result.UNDECIDED;
             }
-            if (choices.tried < choices.operations.length) {
-                int chosen = choices.operations[choices.tried++];
+            if (choices.hasNext()) {
+                int chosen = choices.next();
                 var after = linearize(chosen, state);
                 if (after != null) {
                     order.push(new Frame<>(chosen, state, choices));
@@ -157,22 +148,22 @@ final class LinearizationSearch<S, I, O> {
      * Returns the operations to try next. An operation that gets its observed reply without changing the state can
      * always go first, so it is then the only choice.
      */
-    private Choices choices(S state) {
-        int[] next = next();
+    private Iterator<Integer> choices(S state) {
+        var next = next();
         for (int each : next) {
             if (operations.get(each).outcome() instanceof Outcome.Returned<O>(var answer)) {
                 steps++;
                 var step = model.apply(state, operations.get(each).input());
                 if (answer.equals(step.answer()) && step.state().equals(state)) {
-                    return new Choices(new int[] {each});
+                    return List.of(each).iterator();
                 }
             }
         }
-        return new Choices(next);
+        return next.iterator();
     }
 
     /** Returns the remaining operations that real time allows next: those that began before any of them ended. */
-    private int[] next() {
+    private List<Integer> next() {
         var next = new ArrayList<Integer>();
         long firstEnd = Long.MAX_VALUE;
         for (int each = linearized.nextClearBit(0); each < completedCount; each = linearized.nextClearBit(each + 1)) {
@@ -189,7 +180,7 @@ final class LinearizationSearch<S, I, O> {
                 each = linearized.nextClearBit(each + 1)) {
             next.add(each);
         }
-        return next.stream().mapToInt(Integer::intValue).toArray();
+        return next;
     }
 
     /** Saves the current order if it is the longest so far. Called only before backtracking, to avoid copying. */

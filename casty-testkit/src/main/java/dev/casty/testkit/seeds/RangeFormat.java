@@ -1,6 +1,7 @@
 package dev.casty.testkit.seeds;
 
 import java.util.BitSet;
+import java.util.StringJoiner;
 
 /** Formats and parses sets of integers as ranges, such as {@code 3,17-20}, or {@code -} for the empty set. */
 final class RangeFormat {
@@ -9,19 +10,13 @@ final class RangeFormat {
     private RangeFormat() {}
 
     static String format(BitSet numbers) {
-        if (numbers.isEmpty()) {
-            return NONE;
-        }
-        var text = new StringBuilder();
+        var ranges = new StringJoiner(",").setEmptyValue(NONE);
         for (int first = numbers.nextSetBit(0); first >= 0; ) {
-            int end = numbers.nextClearBit(first);
-            text.append(text.isEmpty() ? "" : ",").append(first);
-            if (end > first + 1) {
-                text.append('-').append(end - 1);
-            }
-            first = numbers.nextSetBit(end);
+            int last = numbers.nextClearBit(first) - 1;
+            ranges.add(first == last ? Integer.toString(first) : first + "-" + last);
+            first = numbers.nextSetBit(last + 1);
         }
-        return text.toString();
+        return ranges.toString();
     }
 
     /** Parses the format of {@link #format}, and throws a {@link RuntimeException} for malformed input. */

@@ -44,7 +44,7 @@ public record ValueCode(CodecTable codecs) {
     /** Like {@link #read}, with a different variable name for the unpacker. */
     public CodeBlock readFrom(String in, TypeName type) {
         return type.isPrimitive()
-                ? CodeBlock.of("$L.unpack$L()", in, capitalized(type.toString()))
+                ? CodeBlock.of("$L.unpack$L()", in, CodecNames.of(type))
                 : CodeBlock.of("$L.unpackNullable($L)", in, codecFor(type));
     }
 
@@ -121,14 +121,9 @@ public record ValueCode(CodecTable codecs) {
 
     /** All small integer types share one variable-length encoding. */
     private static String packed(TypeName type) {
-        var name = type.toString();
-        return switch (name) {
+        return switch (type.toString()) {
             case "byte", "short", "char" -> "Int";
-            default -> capitalized(name);
+            default -> CodecNames.of(type);
         };
-    }
-
-    private static String capitalized(String name) {
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 }

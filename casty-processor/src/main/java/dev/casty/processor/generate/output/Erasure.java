@@ -2,7 +2,6 @@ package dev.casty.processor.generate.output;
 
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
 
 /** Determines which generated casts are unchecked because of erasure. */
 public final class Erasure {
@@ -11,10 +10,6 @@ public final class Erasure {
     /** Returns whether a cast to the type is unchecked. */
     public static boolean isUnchecked(TypeName type) {
         return type instanceof ParameterizedTypeName generic
-                && generic.typeArguments().stream().anyMatch(each -> !isUnbounded(each));
-    }
-
-    private static boolean isUnbounded(TypeName argument) {
-        return argument instanceof WildcardTypeName && argument.equals(RuntimeTypes.any());
+                && generic.typeArguments().stream().anyMatch(each -> !each.equals(RuntimeTypes.any()));
     }
 }

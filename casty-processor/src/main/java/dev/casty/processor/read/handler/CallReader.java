@@ -66,13 +66,9 @@ public record CallReader(
 
     /** The actor of a saga exists only in the next round. */
     private Optional<TypeElement> actorOf(TypeElement type) {
-        var actor = Sagas.isSaga(type)
-                ? compilation.elements().getTypeElement(Sagas.actorName(type).canonicalName())
-                : type;
-        if (actor == null) {
-            types.markUnresolved();
-        }
-        return Optional.ofNullable(actor);
+        var actor = Sagas.isSaga(type) ? compilation.find(Sagas.actorName(type).canonicalName()) : Optional.of(type);
+        types.markUnresolvedUnless(actor.isPresent());
+        return actor;
     }
 
     private Receiver receiver(TypeElement type) {

@@ -136,12 +136,9 @@ public final class MessageCollector {
 
     /** Returns the messages that are assignable to a type. */
     List<ClassName> subtypesOf(ClassName type) {
-        var names = new ArrayList<ClassName>();
-        for (var each : entries.values()) {
-            if (each.hierarchy().contains(type)) {
-                names.add(each.name());
-            }
-        }
-        return names;
+        return entries.values().stream()
+                .filter(each -> each.hierarchy().contains(type))
+                .map(Entry::name)
+                .toList();
     }
 }

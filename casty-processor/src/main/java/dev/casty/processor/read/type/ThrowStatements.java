@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
@@ -39,14 +41,10 @@ record ThrowStatements(Elements elements, SourceFiles files) {
 
     /** Returns the class names after {@code throw new}, {@code fail(new} and similar calls. */
     static Set<String> namesIn(CharSequence source) {
-        var found = new LinkedHashSet<String>();
-        var matcher = THROWN.matcher(source);
-        while (matcher.find()) {
-            if (matcher.group(1) != null) {
-                found.add(matcher.group(1));
-            }
-        }
-        return found;
+        return THROWN.matcher(source)
+                .results()
+                .flatMap(match -> Stream.ofNullable(match.group(1)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Follows Java's scoping rules: enclosing classes, single imports, the package, then on-demand imports. */
@@ -66,14 +64,10 @@ record ThrowStatements(Elements elements, SourceFiles files) {
     }
 
     private static Optional<TypeElement> member(TypeElement around, String name) {
-        for (var type : TypeHierarchy.of(around).classes()) {
-            for (var each : ElementFilter.typesIn(type.getEnclosedElements())) {
-                if (each.getSimpleName().contentEquals(name)) {
-                    return Optional.of(each);
-                }
-            }
-        }
-        return Optional.empty();
+        return TypeHierarchy.of(around).classes().stream()
+                .flatMap(type -> ElementFilter.typesIn(type.getEnclosedElements()).stream())
+                .filter(each -> each.getSimpleName().contentEquals(name))
+                .findFirst();
     }
 
     private List<String> candidates(String name, TypeElement user, List<String> imports) {

@@ -156,14 +156,9 @@ public final class TypeReader {
                 case TYPEVAR -> variable((TypeVariable) type);
                 case WILDCARD -> wildcard((WildcardType) type);
                 case INTERSECTION -> name(((IntersectionType) type).getBounds().get(0));
-                case BOOLEAN -> TypeName.BOOLEAN;
-                case BYTE -> TypeName.BYTE;
-                case CHAR -> TypeName.CHAR;
-                case DOUBLE -> TypeName.DOUBLE;
-                case FLOAT -> TypeName.FLOAT;
-                case INT -> TypeName.INT;
-                case LONG -> TypeName.LONG;
-                case SHORT -> TypeName.SHORT;
+                // A new mirror has no type annotations for JavaPoet to copy.
+                case BOOLEAN, BYTE, CHAR, DOUBLE, FLOAT, INT, LONG, SHORT ->
+                    TypeName.get(compilation.types().getPrimitiveType(type.getKind()));
                 case VOID -> TypeName.VOID;
                 default -> unknown(type.toString());
             };

@@ -309,7 +309,7 @@ public final class TypeTableReader {
         }
     }
 
-    static List<Constant> constants(TypeElement type) {
+    public static List<Constant> constants(TypeElement type) {
         return type.getEnclosedElements().stream()
                 .filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
                 .map(each -> new Constant(each.getSimpleName().toString(), StableNames.of(each)))

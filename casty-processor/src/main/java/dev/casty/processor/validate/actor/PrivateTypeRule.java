@@ -57,9 +57,8 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> arguments(ActorModel actor) {
-        return actor.constructors().stream()
-                .filter(each ->
-                        each.visibility() != Visibility.PRIVATE && each.argumentVisibility() == Visibility.PRIVATE)
+        return actor.usableConstructors().stream()
+                .filter(each -> each.argumentVisibility() == Visibility.PRIVATE)
                 .map(each -> hidden(each.origin(), "a type in the constructor's parameters", "spec", actor));
     }
 
