@@ -22,16 +22,10 @@ final class RemovalError {
         var origin = added.size() == 1 ? evolution.origin(added.get(0)) : evolution.origin(type);
         var label = SchemaType.labelOf(type);
         var fact = removed.name() + " was removed from " + label + ", but stored data may still contain it";
+        var collision =
+                label + " is a set element or map key, so values that differ only in this component would collide";
         return removed.verb() == Verb.HAS
-                ? of(
-                        evolution,
-                        removed,
-                        added,
-                        origin,
-                        fact,
-                        label
-                                + " is a set element or map key, so values that differ only in this component would"
-                                + " collide")
+                ? of(evolution, removed, added, origin, fact, collision)
                 : of(evolution, removed, added, origin, fact);
     }
 

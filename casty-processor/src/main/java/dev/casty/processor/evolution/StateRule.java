@@ -28,15 +28,11 @@ record StateRule(Evolution evolution, TypeComparison types) {
         }
         fields.forEach(each -> compareField(durable, each));
         types.checkRisks(new FieldChanges(evolution, subject, subject, Verb.KEEPS));
-        saved.forEach(each -> evolution
-                .current()
-                .parts(subject, Verb.SAVES)
-                .forEach(now -> types.compare(
-                        each,
-                        now.type(),
-                        "the state of " + evolution.label(),
-                        durable.saves().get(0).origin(),
-                        TypeComparison.Use.STORED)));
+        saved.forEach(each -> compare(
+                each,
+                "the state of " + evolution.label(),
+                durable.saves().get(0).origin(),
+                TypeComparison.Use.STORED));
         return behaviors();
     }
 
@@ -115,18 +111,12 @@ record StateRule(Evolution evolution, TypeComparison types) {
     private Stream<Violation> behaviors() {
         var subject = evolution.subject();
         List<Fact> added = evolution.added(subject, subject, Verb.BECOMES);
-        evolution
-                .recorded()
-                .parts(subject, Verb.BECOMES)
-                .forEach(each -> evolution
-                        .current()
-                        .part(subject, Verb.BECOMES, each.name())
-                        .forEach(now -> types.compare(
-                                each,
-                                now.type(),
-                                "the behavior " + each.name(),
-                                evolution.origin(now.type()),
-                                TypeComparison.Use.STORED)));
+        for (var known : evolution.recorded().parts(subject, Verb.BECOMES)) {
+            for (var now : evolution.current().part(subject, Verb.BECOMES, known.name())) {
+                var what = "the behavior " + known.name();
+                types.compare(known, now.type(), what, evolution.origin(now.type()), TypeComparison.Use.STORED);
+            }
+        }
         return evolution.removed(subject, subject, Verb.BECOMES).stream()
                 .map(each -> RemovalError.of(
                         evolution,

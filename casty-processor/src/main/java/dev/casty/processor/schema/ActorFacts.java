@@ -17,8 +17,11 @@ import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.type.TypeShape.Alternative;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
+import dev.casty.processor.model.type.TypeShape.Component;
+import dev.casty.processor.model.type.TypeShape.Constant;
 import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.model.type.TypeShape.Enumeration;
 import dev.casty.processor.model.type.TypeShape.Plain;
@@ -31,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -275,32 +279,26 @@ public final class ActorFacts {
                 isAsker ? "ReplyTo<" + text(messages.get(0).type()) + ">" : "Recipient";
             case Custom custom -> TypeNames.of(TypeNames.erased(type)) + "@" + Fact.escaped(custom.stableName());
             case Plain plain -> plain.name().simpleName() + arguments(plain.arguments());
-            case Enumeration(var constants) -> {
-                var name = userTypeName(type);
-                if (described.add(name)) {
-                    constants.forEach(each -> add(name, Verb.IS, each.stableName(), ""));
-                }
-                yield name;
-            }
-            case Product(var components) -> {
-                var name = userTypeName(type);
-                if (described.add(name)) {
-                    components.forEach(each -> add(name, Verb.HAS, each.stableName(), text(each.type())));
-                    if (components.isEmpty()) {
-                        facts.add(Fact.nothing(name, Verb.HAS));
-                    }
-                }
-                yield name;
-            }
-            case Sum(var alternatives, var isAbstract) -> {
-                var name = userTypeName(type);
-                if (described.add(name)) {
-                    alternatives.forEach(each -> add(name, Verb.PERMITS, each.stableName(), text(each.type())));
-                }
-                yield name;
-            }
+            case Enumeration(var constants) -> userType(type, Verb.IS, constants, Constant::stableName, each -> "");
+            case Product(var components) ->
+                userType(type, Verb.HAS, components, Component::stableName, each -> text(each.type()));
+            case Sum sum ->
+                userType(type, Verb.PERMITS, sum.alternatives(), Alternative::stableName, each -> text(each.type()));
             default -> type.toString();
         };
+    }
+
+    /** Returns the name of a user's type, and adds the facts about its parts when it first occurs. */
+    private <P> String userType(
+            TypeName type, Verb verb, List<P> parts, Function<P, String> nameOf, Function<P, String> typeOf) {
+        var name = userTypeName(type);
+        if (described.add(name)) {
+            parts.forEach(each -> add(name, verb, nameOf.apply(each), typeOf.apply(each)));
+            if (parts.isEmpty() && verb == Verb.HAS) {
+                facts.add(Fact.nothing(name, verb));
+            }
+        }
+        return name;
     }
 
     private String userTypeName(TypeName type) {
