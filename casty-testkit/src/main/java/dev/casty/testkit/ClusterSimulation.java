@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +38,11 @@ public final class ClusterSimulation implements AutoCloseable {
     private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(30);
 
     private final SimulationRun run;
-    private final SimulationScheduler scheduler;
+    final SimulationScheduler scheduler;
     private final VirtualClock clock;
     private final SimulatedNetwork network;
-    private final ClusterStorage storage;
-    private final SimulatedNodes nodes;
+    final ClusterStorage storage;
+    final SimulatedNodes nodes;
     private final List<FakeRegistry> fakes = new ArrayList<>();
     private final Chance chance;
 
@@ -60,7 +59,7 @@ public final class ClusterSimulation implements AutoCloseable {
         chance = new Chance(new SplittableRandom(~run.seed()), run.decisions());
     }
 
-    private void startAll(int size) {
+    void startAll(int size) {
         for (int i = 0; i < size; i++) {
             nodes.add();
         }
@@ -148,31 +147,6 @@ public final class ClusterSimulation implements AutoCloseable {
         });
     }
 
-    /** Like {@link #run}, with other timeouts and limits than those of {@link ClusterConfig#lan}. */
-    static void runWithPreset(
-            long seed, int size, Kind kind, Supplier<ClusterConfig.Builder> preset, Consumer<ClusterSimulation> test) {
-        simulate(seed, size, kind, simulation -> {
-            simulation.nodes.usePreset(preset);
-            simulation.startAll(size);
-            test.accept(simulation);
-        });
-    }
-
-    /** Runs a cluster on a copy of a shared journal, and returns what a crash of all nodes after the test leaves. */
-    static SharedMemoryJournal runOnCopy(
-            long seed, int size, SharedMemoryJournal journal, Duration clockAhead, Consumer<ClusterSimulation> test) {
-        var left = new SharedMemoryJournal();
-        simulate(seed, size, Kind.SHARED_JOURNAL, simulation -> {
-            var contents = simulation.storage.sharedJournal().contents();
-            contents.replaceContents(journal);
-            simulation.setClock(clockAhead);
-            simulation.startAll(size);
-            test.accept(simulation);
-            left.replaceContents(contents);
-        });
-        return left;
-    }
-
     private static void simulateStarted(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
         simulate(seed, size, kind, simulation -> {
             simulation.startAll(size);
@@ -180,7 +154,7 @@ public final class ClusterSimulation implements AutoCloseable {
         });
     }
 
-    private static void simulate(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
+    static void simulate(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
         var run = SimulationRun.untraced(seed);
         MonitoredTestRunner.runWithSeed(run, "cluster-simulation-" + seed, () -> {
             try (var simulation = new ClusterSimulation(run, size, kind)) {
@@ -256,7 +230,7 @@ public final class ClusterSimulation implements AutoCloseable {
         scheduler.idleTime().whileAdvancing(now, time.toNanos(), () -> scheduler.driveUntil(now + time.toNanos()));
     }
 
-    private void noteFault(String text) {
+    void noteFault(String text) {
         run.note(text);
         scheduler.idleTime().recordFault(scheduler.now());
     }
@@ -396,16 +370,6 @@ public final class ClusterSimulation implements AutoCloseable {
         return runAsync(nodes.get(number)::close);
     }
 
-    /** Runs a task after a delay, outside of any process, as an external system would. */
-    void schedule(Duration delay, Runnable task) {
-        scheduler.schedule(delay.toNanos(), task);
-    }
-
-    /** Returns the number of turns, callbacks and frames so far. */
-    long steps() {
-        return scheduler.steps();
-    }
-
     /** Runs a task that may block on another simulated thread. */
     CompletableFuture<Void> runAsync(Runnable task) {
         var done = new CompletableFuture<Void>();
@@ -442,12 +406,6 @@ public final class ClusterSimulation implements AutoCloseable {
         }
         nodes.setRelease(number, release);
         restart(number);
-    }
-
-    /** Sets the newest wire protocol of a node from its next start on, as if it ran another release of Casty. */
-    void limitProtocol(int number, int version) {
-        noteFault("node " + number + " will speak protocol " + version);
-        nodes.limitProtocol(number, version);
     }
 
     /** Discards the journal of a node that was killed or has left, so that it restarts with an empty journal. */

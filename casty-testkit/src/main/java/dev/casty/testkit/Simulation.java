@@ -57,7 +57,7 @@ public final class Simulation implements AutoCloseable {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
     private final SimulationRun run;
-    private final SimulationScheduler scheduler;
+    final SimulationScheduler scheduler;
     private final VirtualClock clock;
     private final MutableProvider provisions = new MutableProvider();
     private final Map<String, LimitOverride> limits = new TreeMap<>();
@@ -414,11 +414,6 @@ public final class Simulation implements AutoCloseable {
      */
     public void slowDisk(Duration least, Duration most) {
         disk().setLatency(least.toNanos(), most.toNanos());
-    }
-
-    /** Runs a task after a delay, outside of any process, as an external system would. */
-    void schedule(Duration delay, Runnable task) {
-        scheduler.schedule(delay.toNanos(), task);
     }
 
     private SimulatedDisk disk() {
