@@ -10,10 +10,6 @@ import java.util.List;
  * @param cases the handler selected for each message of the actor, ordered by message number
  */
 public record BehaviorModel(Declaration declaration, List<Handler> handlers, List<Case> cases) {
-    public BehaviorModel {
-        handlers = List.copyOf(handlers);
-        cases = List.copyOf(cases);
-    }
 
     /** A message and the handler selected for it. */
     public record Case(Message message, Choice choice) {
@@ -37,11 +33,7 @@ public record BehaviorModel(Declaration declaration, List<Handler> handlers, Lis
     public record ByEvent(List<Handled> handlers) implements Choice {}
 
     /** Several handlers match and none is the most specific. They are ordered as in {@link BehaviorModel#handlers}. */
-    public record Ambiguous(List<Handler> handlers) implements Choice {
-        public Ambiguous {
-            handlers = List.copyOf(handlers);
-        }
-    }
+    public record Ambiguous(List<Handler> handlers) implements Choice {}
 
     /** No handler matches, which is an error in a closed protocol. */
     public record Unhandled() implements Choice {}

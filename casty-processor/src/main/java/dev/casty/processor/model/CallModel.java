@@ -22,10 +22,6 @@ public record CallModel(
         List<ResultHandler> results, @Nullable RequestRetention retention) {
     public static final CallModel NONE = new CallModel(List.of(), null);
 
-    public CallModel {
-        results = List.copyOf(results);
-    }
-
     /**
      * An {@code @OnResult} method.
      *

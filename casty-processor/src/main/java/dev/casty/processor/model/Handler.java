@@ -22,9 +22,6 @@ public record Handler(
         List<ClassName> acceptedMessages,
         @Nullable RetryModel retry,
         @Nullable LimitModel limit) {
-    public Handler {
-        acceptedMessages = List.copyOf(acceptedMessages);
-    }
 
     /** Returns the message parameters. A valid handler has exactly one. */
     public List<Parameter> messages() {

@@ -16,11 +16,6 @@ import java.util.List;
  * @param supertypes the sealed types whose instances are all messages, sorted by name
  */
 public record Protocol(boolean closed, List<Member> members, List<Message> messages, List<SealedSupertype> supertypes) {
-    public Protocol {
-        members = List.copyOf(members);
-        messages = List.copyOf(messages);
-        supertypes = List.copyOf(supertypes);
-    }
 
     /** Returns whether a type is one of the message classes or their sealed supertypes. */
     public boolean contains(TypeName type) {

@@ -10,8 +10,4 @@ import java.util.List;
  * @param superclass the simple name of the superclass
  * @param annotations their simple names
  */
-public record UninheritedAnnotations(String actor, String superclass, List<String> annotations, Origin origin) {
-    public UninheritedAnnotations {
-        annotations = List.copyOf(annotations);
-    }
-}
+public record UninheritedAnnotations(String actor, String superclass, List<String> annotations, Origin origin) {}

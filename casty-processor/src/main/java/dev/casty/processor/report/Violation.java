@@ -19,11 +19,6 @@ public record Violation(
         List<String> details,
         List<String> helpLines,
         List<String> withSnippet) {
-    public Violation {
-        details = List.copyOf(details);
-        helpLines = List.copyOf(helpLines);
-        withSnippet = List.copyOf(withSnippet);
-    }
 
     /** Creates a violation without details or help. */
     public static Violation of(Code code, Origin origin, String summary) {

@@ -10,8 +10,4 @@ import java.util.List;
  * @param candidates the matching classes, sorted
  * @param origin the position where the name is used
  */
-public record AmbiguousName(String name, List<ClassName> candidates, Origin origin) {
-    public AmbiguousName {
-        candidates = List.copyOf(candidates);
-    }
-}
+public record AmbiguousName(String name, List<ClassName> candidates, Origin origin) {}

@@ -20,9 +20,6 @@ public record Declaration(
         boolean inner,
         List<String> typeParameters,
         Origin origin) {
-    public Declaration {
-        typeParameters = List.copyOf(typeParameters);
-    }
 
     public enum Kind {
         CLASS,

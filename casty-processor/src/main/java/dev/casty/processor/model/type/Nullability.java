@@ -12,10 +12,6 @@ import java.util.List;
 public record Nullability(boolean isNullable, boolean rejectsNull, List<Nullability> arguments) {
     public static final Nullability UNKNOWN = new Nullability(false, false, List.of());
 
-    public Nullability {
-        arguments = List.copyOf(arguments);
-    }
-
     /** Returns the nullability of a type argument, or of the elements of an array. */
     public Nullability argument(int index) {
         return index < arguments.size() ? arguments.get(index) : UNKNOWN;

@@ -10,8 +10,4 @@ import java.util.List;
  * @param reason the problem with the type
  * @param help the lines of help text
  */
-public record SerializationProblem(String path, String culprit, String reason, List<String> help) {
-    public SerializationProblem {
-        help = List.copyOf(help);
-    }
-}
+public record SerializationProblem(String path, String culprit, String reason, List<String> help) {}

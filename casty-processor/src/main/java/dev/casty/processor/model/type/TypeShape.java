@@ -10,11 +10,7 @@ public sealed interface TypeShape {
 
     record Array(TypeName component) implements TypeShape {}
 
-    record Enumeration(List<Constant> constants) implements TypeShape {
-        public Enumeration {
-            constants = List.copyOf(constants);
-        }
-    }
+    record Enumeration(List<Constant> constants) implements TypeShape {}
 
     /** An enum constant and the name under which it is serialized. */
     record Constant(String name, String stableName) {}
@@ -42,11 +38,7 @@ public sealed interface TypeShape {
      * @param alternatives its directly permitted subtypes
      * @param isAbstract whether every instance belongs to a permitted subtype
      */
-    record Sum(List<Alternative> alternatives, boolean isAbstract) implements TypeShape {
-        public Sum {
-            alternatives = List.copyOf(alternatives);
-        }
-    }
+    record Sum(List<Alternative> alternatives, boolean isAbstract) implements TypeShape {}
 
     /** A permitted subtype and its serialized name. Type arguments that can't be inferred are wildcards. */
     record Alternative(TypeName type, String stableName) {}
