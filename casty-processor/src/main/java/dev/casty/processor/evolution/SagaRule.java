@@ -16,14 +16,7 @@ import java.util.stream.Stream;
  * Checks that a saga keeps what running sagas rely on: its steps with their kinds and their order, its undo methods and its
  * point of no return.
  */
-final class SagaRule {
-    private final SagaHistory history;
-    private final Evolution evolution;
-
-    private SagaRule(SagaHistory history) {
-        this.history = history;
-        evolution = history.evolution();
-    }
+record SagaRule(Evolution evolution, SagaHistory history) {
 
     /** Returns the violations of the first check that finds any, because fixing them changes what the later ones see. */
     static List<Violation> check(Evolution evolution) {
@@ -31,7 +24,7 @@ final class SagaRule {
         if (history.lines().isEmpty()) {
             return List.of();
         }
-        var rule = new SagaRule(history);
+        var rule = new SagaRule(evolution, history);
         return Stream.<Supplier<Stream<Violation>>>of(
                         rule::checkPositions,
                         rule::checkObligations,

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * that the migration converts. Only the programmer knows whether such a value still means the same, and confirms it with
  * {@code sameMeaning}.
  */
-public final class UnmigratedMessageRule {
+public record UnmigratedMessageRule(ActorModel actor, Schema before, Schema now) {
     /** All numeric types are alike, because a change of unit often changes the type too. */
     private static final String NUMBER = "a number";
 
@@ -56,20 +56,8 @@ public final class UnmigratedMessageRule {
     private static final String EMITTED = "dev.casty.stream.Emitted";
     private static final String SAGA_API = "dev.casty.saga.";
 
-    private final ActorModel actor;
-    private final String subject;
-    private final Schema before;
-    private final Schema now;
-
     /** A value in a stored class, and the kind of its type. */
     private record Value(String label, String kind) {}
-
-    private UnmigratedMessageRule(ActorModel actor, Schema before, Schema now) {
-        this.actor = actor;
-        this.before = before;
-        this.now = now;
-        subject = ActorFacts.subject(actor);
-    }
 
     /** Checks the migrations that the schema file doesn't record yet, against the classes that it does. */
     public static List<Violation> ofNewMigrations(Evolution evolution) {
@@ -99,12 +87,12 @@ public final class UnmigratedMessageRule {
 
     private Optional<Violation> check(Migration migration) {
         var inputs = ActorFacts.ofInputs(actor, migration);
-        var converted = inputs.of(subject).stream()
+        var converted = inputs.of(subject()).stream()
                 .flatMap(each -> values(inputs, "", SchemaType.parse(each.type()), any -> true, new HashSet<>()))
                 .map(Value::kind)
                 .collect(Collectors.toSet());
         var affected = new TreeMap<String, String>();
-        now.of(subject).stream()
+        now.of(subject()).stream()
                 .filter(this::isOld)
                 .forEach(part -> storedClass(part)
                         .filter(type -> !migration.sameMeaning().contains(className(type)) && !isOfCasty(type))
@@ -118,9 +106,9 @@ public final class UnmigratedMessageRule {
 
     /** A part is assumed to be old if the file has one that the actor lacks, because it may have been renamed. */
     private boolean isOld(Fact part) {
-        return before.parts(subject, part.verb()).stream()
+        return before.parts(subject(), part.verb()).stream()
                 .anyMatch(each -> each.name().equals(part.name())
-                        || now.part(subject, part.verb(), each.name()).isEmpty());
+                        || now.part(subject(), part.verb(), each.name()).isEmpty());
     }
 
     private Optional<SchemaType> storedClass(Fact part) {
@@ -145,7 +133,7 @@ public final class UnmigratedMessageRule {
 
     /** Returns the old values in a class, and the numbers in its stored reply. */
     private Stream<Value> values(Fact part, SchemaType type) {
-        var receiver = part.verb() == Verb.CALLS ? part.type() : subject;
+        var receiver = part.verb() == Verb.CALLS ? part.type() : subject();
         var reply = now.part(receiver, Verb.ANSWERS, part.name()).stream()
                 .map(each -> SchemaType.parse(each.type()))
                 .filter(each -> !isOfCasty(each))
@@ -215,5 +203,9 @@ public final class UnmigratedMessageRule {
                 .withSnippet(classes.stream()
                         .map(each -> each + ".class")
                         .collect(Collectors.joining(", ", "sameMeaning = {", "}")));
+    }
+
+    private String subject() {
+        return ActorFacts.subject(actor);
     }
 }

@@ -16,27 +16,15 @@ import javax.lang.model.element.Modifier;
  * Generates the {@code once} methods of a durable actor's ref, and the two classes that they return. Those have methods
  * only for the messages that can be stored with their replies.
  */
-final class OnceWriter {
+record OnceWriter(ActorModel actor, ClassName blockingName, ClassName onceName) {
     private static final ClassName KEY = ClassName.get("dev.casty.spi", "OnceKey");
-
-    private final ActorModel actor;
-    private final ClassName blockingName;
-    private final ClassName onceName;
-
-    private OnceWriter(ActorModel actor) {
-        this.actor = actor;
-        blockingName = nested("BlockingOnce");
-        onceName = nested("Once");
-    }
 
     static void emit(ActorModel actor, TypeSpec.Builder ref) {
         if (actor.durability() instanceof Durability.Durable) {
-            new OnceWriter(actor).emit(ref);
+            var blockingName = MemberNames.nested(actor, actor.refClass(), "BlockingOnce");
+            var onceName = MemberNames.nested(actor, actor.refClass(), "Once");
+            new OnceWriter(actor, blockingName, onceName).emit(ref);
         }
-    }
-
-    private ClassName nested(String name) {
-        return MemberNames.nested(actor, actor.refClass(), name);
     }
 
     // public Once once(String id) {

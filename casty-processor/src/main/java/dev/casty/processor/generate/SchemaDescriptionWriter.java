@@ -8,7 +8,6 @@ import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Message;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.model.type.TypeShape.Enumeration;
@@ -23,12 +22,10 @@ import java.util.TreeMap;
  */
 final class SchemaDescriptionWriter {
     private final ActorModel actor;
-    private final SerializabilityCheck serializability;
     private final StringBuilder text = new StringBuilder();
 
     private SchemaDescriptionWriter(ActorModel actor) {
         this.actor = actor;
-        serializability = actor.serializability();
     }
 
     static Resource write(ActorModel actor) {
@@ -133,7 +130,7 @@ final class SchemaDescriptionWriter {
     }
 
     private String local(String what, TypeName type) {
-        return serializability.problems(what, type).stream()
+        return actor.serializability().problems(what, type).stream()
                 .findFirst()
                 .map(each -> ", stays on its machine: " + each.reason() + " (" + each.path() + ")")
                 .orElse("");

@@ -33,18 +33,10 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Generates a union's ref class, which forwards each message to the member that accepts it. */
-final class UnionRefWriter {
-    private final UnionModel union;
-    private final List<Field> fields;
-
-    private UnionRefWriter(UnionModel union) {
-        this.union = union;
-        this.fields = fields(union);
-    }
+record UnionRefWriter(UnionModel union, List<Field> fields) {
 
     /** A member of the union, as a field of its ref. */
-    private record Field(
-            ClassName type, String name, boolean isUnion, Visibility visibility, List<ActorModel> actors) {}
+    record Field(ClassName type, String name, boolean isUnion, Visibility visibility, List<ActorModel> actors) {}
 
     // @Generated("dev.casty.processor")
     // final class ObserverRef extends GeneratedUnion {
@@ -56,7 +48,7 @@ final class UnionRefWriter {
                                 + " it.\n",
                         union.declaration().name())
                 .superclass(RuntimeTypes.GENERATED_UNION);
-        var writer = new UnionRefWriter(union);
+        var writer = new UnionRefWriter(union, fields(union));
         writer.addConstructor(type);
         writer.addFactory(type);
         writer.addCodec(type);

@@ -32,7 +32,7 @@ import javax.lang.model.util.ElementFilter;
  * fields, and those that a {@code @SaveState} method omits. Most such fields are configuration, so the
  * declaration alone is no reason for a warning, and the source of the handlers is examined.
  */
-public final class UnpersistedChangeReader {
+public record UnpersistedChangeReader(Compilation compilation, TypeElement type, ClassSource source) {
     private static final String CODE = "CASTY-0212";
     private static final List<String> HANDLERS = List.of("On", "OnResult", "OnChildFailure");
     private static final List<String> STATE_METHODS = List.of("SaveState", "LoadState", "OnStart");
@@ -41,17 +41,6 @@ public final class UnpersistedChangeReader {
                     Collection.class, Map.class, StringBuilder.class, StringBuffer.class, BitSet.class)
             .map(ClassName::get)
             .toList();
-
-    private final Compilation compilation;
-    private final TypeElement type;
-    private final ClassSource source;
-
-    private UnpersistedChangeReader(Compilation compilation, TypeElement type) {
-        this.compilation = compilation;
-        this.type = type;
-        source = new ClassSource(
-                new SourceFiles(compilation.elements()), TypeHierarchy.of(type).classes(), List.of());
-    }
 
     /** Returns the changes whose warning is not suppressed, at most one per field. */
     public static List<UnpersistedChange> read(Compilation compilation, TypeElement type, ActorModel actor) {
@@ -67,7 +56,9 @@ public final class UnpersistedChangeReader {
         if (fields.isEmpty()) {
             return List.of();
         }
-        var reader = new UnpersistedChangeReader(compilation, type);
+        var classes = TypeHierarchy.of(type).classes();
+        var source = new ClassSource(new SourceFiles(compilation.elements()), classes, List.of());
+        var reader = new UnpersistedChangeReader(compilation, type, source);
         return fields.stream()
                 .flatMap(
                         each -> (durable.saves().isEmpty() ? reader.change(actor, each) : reader.unsaved(durable, each))

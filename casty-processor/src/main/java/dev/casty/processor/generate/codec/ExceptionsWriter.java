@@ -13,7 +13,6 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.ExceptionModel;
 import dev.casty.processor.model.ExceptionModel.Part;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Custom;
@@ -30,13 +29,11 @@ import javax.lang.model.element.Modifier;
  */
 public final class ExceptionsWriter {
     private final ActorModel actor;
-    private final SerializabilityCheck serializability;
     private final Map<ExceptionModel, ClassName> records = new LinkedHashMap<>();
 
     /** {@code holder} is the generated class that will contain the records. */
     public ExceptionsWriter(ActorModel actor, ClassName holder) {
         this.actor = actor;
-        serializability = actor.serializability();
         var names = MemberNames.allocator(actor);
         for (var each : actor.exceptions()) {
             if (!hasCustomCodec(each) && isEncodable(each)) {
@@ -50,7 +47,8 @@ public final class ExceptionsWriter {
     }
 
     private boolean isEncodable(ExceptionModel exception) {
-        return exception.parts().stream().allMatch(each -> serializability.isSerializable(each.type()));
+        return exception.parts().stream()
+                .allMatch(each -> actor.serializability().isSerializable(each.type()));
     }
 
     /** Returns the actor's type table, extended with the records. */
@@ -77,7 +75,7 @@ public final class ExceptionsWriter {
     CodeBlock all(CodecTable codecs) {
         var code = CodeBlock.builder();
         for (var each : actor.exceptions()) {
-            if (hasCustomCodec(each) && serializability.isSerializable(each.name())) {
+            if (hasCustomCodec(each) && actor.serializability().isSerializable(each.name())) {
                 add(code, each, CodeBlock.of("$T.of($L)", RuntimeTypes.EXCEPTION_CODEC, codecs.codec(each.name())));
             } else if (records.containsKey(each)) {
                 add(code, each, codec(each, records.get(each), codecs));

@@ -3,7 +3,6 @@ package dev.casty.processor.validate.state;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Visibility;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
@@ -18,17 +17,15 @@ import java.util.Set;
  */
 final class PersistedFieldCheck {
     private final ActorModel actor;
-    private final SerializabilityCheck serializability;
     private final Set<String> reported = new HashSet<>();
 
     PersistedFieldCheck(ActorModel actor) {
         this.actor = actor;
-        this.serializability = actor.serializability();
     }
 
     /** Returns the field's error, if any. {@code visible} skips the access check, for fields with an accessor. */
     Optional<Violation> check(Field field, boolean visible) {
-        var problems = serializability.problems(field.name(), field.type());
+        var problems = actor.serializability().problems(field.name(), field.type());
         if (!problems.isEmpty()) {
             // Report an invalid record component once, however many fields use the record.
             var unreported = problems.stream()
