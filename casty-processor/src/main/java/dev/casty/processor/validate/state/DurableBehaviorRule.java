@@ -12,7 +12,6 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,12 +19,10 @@ import java.util.stream.Stream;
  * Checks that recovery can recreate each behavior of a durable actor. A constructor must take all of the behavior's
  * non-transient fields, and those fields must be serializable.
  */
-public final class DurableBehaviorRule implements Rule<ActorModel> {
+public final class DurableBehaviorRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        return actor.durability() instanceof Durable durable
-                ? durable.behaviors().stream().flatMap(each -> check(each, actor))
-                : Stream.empty();
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
+        return durable.behaviors().stream().flatMap(each -> check(each, actor));
     }
 
     private static Stream<Violation> check(BehaviorState behavior, ActorModel actor) {

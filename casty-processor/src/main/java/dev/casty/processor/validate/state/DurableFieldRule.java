@@ -7,7 +7,6 @@ import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,12 +14,9 @@ import java.util.stream.Stream;
  * Checks that generated code can persist and restore each field of a durable actor. It reports at most one error per
  * field.
  */
-public final class DurableFieldRule implements Rule<ActorModel> {
+public final class DurableFieldRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        if (!(actor.durability() instanceof Durable durable)) {
-            return Stream.empty();
-        }
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
         var rules = new PersistedFieldCheck(actor);
         var provided = new ProvidedFieldCheck(actor);
         return durable.persisted().stream()

@@ -8,17 +8,13 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that each name in {@code @Durable(exclude = ...)} is a field of the actor. */
-public final class ExcludeRule implements Rule<ActorModel> {
+public final class ExcludeRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        if (!(actor.durability() instanceof Durable durable)) {
-            return Stream.empty();
-        }
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
         var names = durable.fields().stream().map(Field::name).toList();
         return durable.excludes().stream()
                 .filter(each -> !names.contains(each.name()))

@@ -10,13 +10,12 @@ import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that an actor's migrations can be called, and that they form an unbroken chain up to its version. */
-public final class MigrationMethodRule implements Rule<ActorModel> {
+public final class MigrationMethodRule implements DurableRule {
 
     /** Returns the error for a migration outside of a durable actor. */
     public static Violation misplaced(MisplacedMigration migration) {
@@ -38,10 +37,7 @@ public final class MigrationMethodRule implements Rule<ActorModel> {
     }
 
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        if (!(actor.durability() instanceof Durable durable)) {
-            return Stream.empty();
-        }
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
         if (durable.version() < 1) {
             return Stream.of(Violation.of(
                             Code.INVALID_MIGRATION,

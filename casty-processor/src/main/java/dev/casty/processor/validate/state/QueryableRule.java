@@ -5,16 +5,13 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
 /** Checks that each {@code @Queryable} field is persisted and is not {@code @Sensitive}. */
-public final class QueryableRule implements Rule<ActorModel> {
+public final class QueryableRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        return actor.durability() instanceof Durable durable
-                ? durable.fields().stream().filter(Field::isQueryable).flatMap(each -> check(each, durable, actor))
-                : Stream.empty();
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
+        return durable.fields().stream().filter(Field::isQueryable).flatMap(each -> check(each, durable, actor));
     }
 
     private static Stream<Violation> check(Field field, Durable durable, ActorModel actor) {

@@ -1,24 +1,21 @@
 package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that each {@code @Revert} method is the inverse of a migration, and that they form a chain from the current version. */
-public final class RevertRule implements Rule<ActorModel> {
+public final class RevertRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        return actor.durability() instanceof Durability.Durable durable
-                ? durable.reverts().stream().flatMap(each -> check(actor, durable, each).stream())
-                : Stream.empty();
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
+        return durable.reverts().stream().flatMap(each -> check(actor, durable, each).stream());
     }
 
-    private static Optional<Violation> check(ActorModel actor, Durability.Durable durable, Migration revert) {
+    private static Optional<Violation> check(ActorModel actor, Durable durable, Migration revert) {
         var method = revert.method();
         var migration = durable.migration(revert.from())
                 .filter(each -> each.method().parameters().size() == 1)
@@ -51,7 +48,7 @@ public final class RevertRule implements Rule<ActorModel> {
         return Optional.empty();
     }
 
-    private static long count(Durability.Durable durable, int to) {
+    private static long count(Durable durable, int to) {
         return durable.reverts().stream().filter(each -> each.from() == to).count();
     }
 

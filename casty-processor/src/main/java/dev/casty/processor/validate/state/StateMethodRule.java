@@ -8,7 +8,6 @@ import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.MethodLabel;
-import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,12 +16,10 @@ import java.util.stream.Stream;
  * Checks that an actor with custom state has exactly one {@code @SaveState} method that returns a serializable type,
  * and one {@code @LoadState} method that takes the same type.
  */
-public final class StateMethodRule implements Rule<ActorModel> {
+public final class StateMethodRule implements DurableRule {
     @Override
-    public Stream<Violation> check(ActorModel actor) {
-        return actor.durability() instanceof Durable durable && durable.isCustom()
-                ? new Pair(actor, durable).check()
-                : Stream.empty();
+    public Stream<Violation> check(ActorModel actor, Durable durable) {
+        return durable.isCustom() ? new Pair(actor, durable).check() : Stream.empty();
     }
 
     /** The save and load methods of one actor. */
