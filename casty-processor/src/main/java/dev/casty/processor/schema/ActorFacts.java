@@ -3,7 +3,6 @@ package dev.casty.processor.schema;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.Durability.Durable;
@@ -267,10 +266,8 @@ public final class ActorFacts {
     }
 
     /** Returns the type's name in the schema, and adds the facts that describe its parts. */
-    private String text(TypeName type) {
-        if (type instanceof WildcardTypeName wildcard) {
-            return text(wildcard.upperBounds().get(0));
-        }
+    private String text(TypeName declared) {
+        var type = TypeNames.upperBound(declared);
         return switch (serializability.types().shape(type)) {
             case Array(var component) -> text(component) + SchemaType.ARRAY;
             case Reference reference -> "ref";

@@ -8,7 +8,6 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -95,7 +94,7 @@ public final class CodecTable {
 
     /** Returns the constant that holds a type's codec, adding it to the table if necessary. */
     public CodeBlock codec(TypeName declared) {
-        var type = bound(declared);
+        var type = TypeNames.upperBound(declared);
         var plain = CodecNames.plain(type);
         var known = constants.get(plain);
         if (known != null) {
@@ -138,13 +137,6 @@ public final class CodecTable {
 
     private static IllegalStateException unsupported(TypeName type) {
         return new IllegalStateException("no codec for " + type + "; validation should have rejected this type");
-    }
-
-    /** Replaces a wildcard with its upper bound, which has an entry in the type table. */
-    private static TypeName bound(TypeName type) {
-        return type instanceof WildcardTypeName wildcard
-                ? wildcard.upperBounds().get(0)
-                : type;
     }
 
     // Codecs.BIG_DECIMAL

@@ -4,10 +4,10 @@ import static java.util.Map.entry;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.TypeShape;
@@ -213,11 +213,8 @@ public final class SignatureWriter {
         }
     }
 
-    private void write(TypeName type) {
-        if (type instanceof WildcardTypeName wildcard) {
-            write(wildcard.upperBounds().get(0));
-            return;
-        }
+    private void write(TypeName declared) {
+        var type = TypeNames.upperBound(declared);
         var number = backReferences.get(type);
         if (number != null) {
             text.append('#').append(number).append(';');

@@ -6,10 +6,10 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.Map;
@@ -61,10 +61,7 @@ public record ValueCode(CodecTable codecs) {
     private static boolean hasInnerWildcard(TypeName type) {
         return switch (type) {
             case ParameterizedTypeName generic ->
-                generic.typeArguments().stream()
-                        .anyMatch(each -> each instanceof WildcardTypeName wildcard
-                                ? hasWildcard(wildcard.upperBounds().get(0))
-                                : hasWildcard(each));
+                generic.typeArguments().stream().map(TypeNames::upperBound).anyMatch(ValueCode::hasWildcard);
             case ArrayTypeName array -> hasInnerWildcard(array.componentType());
             default -> false;
         };
@@ -86,9 +83,7 @@ public record ValueCode(CodecTable codecs) {
     private static boolean isPlainWithin(TypeName type) {
         return type instanceof ParameterizedTypeName generic
                 && generic.typeArguments().stream()
-                        .map(each -> each instanceof WildcardTypeName wildcard
-                                ? wildcard.upperBounds().get(0)
-                                : each)
+                        .map(TypeNames::upperBound)
                         .allMatch(each -> each.equals(CodecNames.plain(each)));
     }
 

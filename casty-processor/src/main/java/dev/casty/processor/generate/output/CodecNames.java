@@ -5,6 +5,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,7 +15,8 @@ public final class CodecNames {
     private CodecNames() {}
 
     /** Returns a class name such as {@code MapOfStringToListOfPoint}, {@code IntArray} or {@code Cart_Item}. */
-    public static String of(TypeName type) {
+    public static String of(TypeName declared) {
+        var type = TypeNames.upperBound(declared);
         if (type instanceof ClassName name) {
             return String.join("_", name.simpleNames());
         }
@@ -25,9 +27,6 @@ public final class CodecNames {
         }
         if (type instanceof ArrayTypeName array) {
             return of(array.componentType()) + "Array";
-        }
-        if (type instanceof WildcardTypeName wildcard) {
-            return of(wildcard.upperBounds().get(0));
         }
         var text = type.toString();
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
@@ -48,10 +47,8 @@ public final class CodecNames {
      * upper bounds. User-defined types keep their wildcards, because their parameters may be bounded:
      * {@code Amount<Object>} is invalid given {@code Amount<T extends Number>}.
      */
-    public static TypeName plain(TypeName type) {
-        if (type instanceof WildcardTypeName wildcard) {
-            return plain(wildcard.upperBounds().get(0));
-        }
+    public static TypeName plain(TypeName declared) {
+        var type = TypeNames.upperBound(declared);
         if (type instanceof ParameterizedTypeName generic) {
             return ParameterizedTypeName.get(
                     generic.rawType(),

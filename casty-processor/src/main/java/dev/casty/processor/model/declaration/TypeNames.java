@@ -4,6 +4,7 @@ import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.WildcardTypeName;
 import java.util.stream.Collectors;
 
 /** Formats type names without their packages, and erases their type arguments. */
@@ -33,5 +34,12 @@ public final class TypeNames {
             return ArrayTypeName.of(erased(array.componentType()));
         }
         return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
+    }
+
+    /** Returns the upper bound of a wildcard, and any other type unchanged. */
+    public static TypeName upperBound(TypeName type) {
+        return type instanceof WildcardTypeName wildcard
+                ? upperBound(wildcard.upperBounds().get(0))
+                : type;
     }
 }

@@ -1,7 +1,7 @@
 package dev.casty.processor.model.type;
 
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +34,8 @@ public record TypeTable(
 
     /** Returns the facts about a Kotlin class; empty for other types, and for a class that has a custom codec. */
     public Optional<KotlinType> kotlinType(TypeName type) {
-        if (type instanceof WildcardTypeName wildcard) {
-            return kotlinType(wildcard.upperBounds().get(0));
-        }
-        return shape(type) instanceof TypeShape.Custom ? Optional.empty() : Optional.ofNullable(kotlin.get(type));
+        var bound = TypeNames.upperBound(type);
+        return shape(bound) instanceof TypeShape.Custom ? Optional.empty() : Optional.ofNullable(kotlin.get(bound));
     }
 
     /** Returns the facts about a data class that has a generated codec. */
@@ -47,9 +45,7 @@ public record TypeTable(
 
     /** Returns the structure of a type, or of the upper bound of a wildcard. */
     public TypeShape shape(TypeName type) {
-        return type instanceof WildcardTypeName wildcard
-                ? shape(wildcard.upperBounds().get(0))
-                : shapes.getOrDefault(type, new TypeShape.Opaque());
+        return shapes.getOrDefault(TypeNames.upperBound(type), new TypeShape.Opaque());
     }
 
     /** Returns the member that reads a component of a record or data class, such as {@code total()}. */
