@@ -15,7 +15,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Generates an actor's context class, with typed methods for timers, reminders, death watch and behavior changes. */
@@ -53,30 +52,24 @@ final class ContextWriter {
                 .build());
     }
 
-    /** A type that can be sent to the actor, and therefore also scheduled. */
-    private record Sendable(TypeName type, Visibility visibility) {
-        static Stream<Sendable> of(ActorModel actor) {
-            return Stream.concat(
-                    actor.protocol().supertypes().stream().map(each -> new Sendable(each.type(), each.visibility())),
-                    actor.protocol().messages().stream().map(each -> new Sendable(each.type(), each.visibility())));
-        }
+    private static void addMessages(ActorModel actor, TypeSpec.Builder context) {
+        actor.protocol().supertypes().forEach(each -> addMessage(actor, each.type(), each.visibility(), context));
+        actor.protocol().messages().forEach(each -> addMessage(actor, each.type(), each.visibility(), context));
     }
 
-    private static void addMessages(ActorModel actor, TypeSpec.Builder context) {
-        var reminders = new RemindersWriter(actor);
+    /** Adds the methods for a type that can be sent to the actor, and therefore also scheduled. */
+    private static void addMessage(ActorModel actor, TypeName type, Visibility visibility, TypeSpec.Builder context) {
         var recipient = ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, RuntimeTypes.any());
-        Sendable.of(actor).forEach(each -> {
-            var modifiers = MethodModifiers.method(actor.declaration(), each.visibility());
-            context.addMethod(timer("schedule", "delay", each.type(), modifiers));
-            context.addMethod(timer("tick", "interval", each.type(), modifiers));
-            if (actor.durability() instanceof Durable) {
-                reminders.add(each.type(), modifiers, context);
-            }
-            context.addMethod(trigger("receiveTimeout", RuntimeTypes.DURATION, "timeout", each.type(), modifiers));
-            context.addMethod(trigger("watch", RuntimeTypes.ACTOR_REF, "ref", each.type(), modifiers));
-            // An overload of watch would be ambiguous for a ref that is also a recipient.
-            context.addMethod(trigger("watchRecipient", recipient, "recipient", each.type(), modifiers));
-        });
+        var modifiers = MethodModifiers.method(actor.declaration(), visibility);
+        context.addMethod(timer("schedule", "delay", type, modifiers));
+        context.addMethod(timer("tick", "interval", type, modifiers));
+        if (actor.durability() instanceof Durable) {
+            new RemindersWriter(actor).add(type, modifiers, context);
+        }
+        context.addMethod(trigger("receiveTimeout", RuntimeTypes.DURATION, "timeout", type, modifiers));
+        context.addMethod(trigger("watch", RuntimeTypes.ACTOR_REF, "ref", type, modifiers));
+        // An overload of watch would be ambiguous for a ref that is also a recipient.
+        context.addMethod(trigger("watchRecipient", recipient, "recipient", type, modifiers));
     }
 
     // public Cancellable schedule(Duration delay, CartMessage.AddItem message) {

@@ -142,7 +142,7 @@ public final class SagaWriter {
     private void addHandlers() {
         var start = saga.starts().getFirst();
         add(
-                handler("Start", start.messages().getFirst().type(), STATUS).addAnnotation(retry(List.of())),
+                retriedHandler("Start", start.messages().getFirst().type(), STATUS),
                 "start(message, (id, body) -> $L)",
                 call(start));
         for (var step : saga.steps()) {
@@ -166,16 +166,13 @@ public final class SagaWriter {
                         .addParameter(String.class, "step")
                         .build());
         add(
-                handler("Timeout", saga.actor().nestedClass("StepTimeout"), TypeName.VOID)
-                        .addAnnotation(retry(List.of())),
+                retriedHandler("Timeout", saga.actor().nestedClass("StepTimeout"), TypeName.VOID),
                 "timeout(message.step())");
         add(handler("Status", api("GetStatus"), STATUS), "status()");
-        add(
-                handler("Cancel", api("Cancel"), STATUS).addAnnotation(retry(List.of())),
-                "cancel(message.reason(), false)");
-        add(handler("Abort", api("Abort"), STATUS).addAnnotation(retry(List.of())), "cancel(message.reason(), true)");
-        add(handler("Resolve", SagaModel.RESOLVE, STATUS).addAnnotation(retry(List.of())), "resolve(message)");
-        add(handler("Resume", api("Resume"), STATUS).addAnnotation(retry(List.of())), "resume()");
+        add(retriedHandler("Cancel", api("Cancel"), STATUS), "cancel(message.reason(), false)");
+        add(retriedHandler("Abort", api("Abort"), STATUS), "cancel(message.reason(), true)");
+        add(retriedHandler("Resolve", SagaModel.RESOLVE, STATUS), "resolve(message)");
+        add(retriedHandler("Resume", api("Resume"), STATUS), "resume()");
         add(
                 handler("Await", api("GetResult"), TypeName.VOID)
                         .addParameter(ParameterizedTypeName.get(REPLY_TO, result), "replyTo")
@@ -222,6 +219,11 @@ public final class SagaWriter {
                 .addParameter(message, "message")
                 .addParameter(saga.context(), "ctx")
                 .addException(Exception.class);
+    }
+
+    /** Returns a handler whose deliveries are retried without a limit. */
+    private MethodSpec.Builder retriedHandler(String name, TypeName message, TypeName reply) {
+        return handler(name, message, reply).addAnnotation(retry(List.of()));
     }
 
     private void add(MethodSpec.Builder handler, String call, Object... arguments) {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Checks whether a type can be serialized. Supported types are primitives, JDK value types and enums, and records,
@@ -103,12 +104,7 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
             switch (shape) {
                 case Primitive primitive -> {}
                 case Enumeration(var constants) ->
-                    checkNames(
-                            label,
-                            constants.stream()
-                                    .map(each -> new SerializedName(each.name(), each.stableName()))
-                                    .toList(),
-                            step);
+                    checkNames(label, constants, each -> new SerializedName(each.name(), each.stableName()), step);
                 case Custom(var codec, var stableName, var problem) -> {
                     if (!problem.isEmpty()) {
                         reject(
@@ -132,12 +128,7 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                 case Array(var component) -> visit(component, step.into(label));
                 case Product(var components) -> {
                     var holder = formatter.label(TypeNames.erased(type));
-                    checkNames(
-                            holder,
-                            components.stream()
-                                    .map(each -> new SerializedName(each.name(), each.stableName()))
-                                    .toList(),
-                            step);
+                    checkNames(holder, components, each -> new SerializedName(each.name(), each.stableName()), step);
                     components.forEach(each -> visit(each.type(), step.component(holder + "." + each.name())));
                 }
                 case Sum(var alternatives, var isAbstract) -> {
@@ -146,9 +137,8 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                     }
                     checkNames(
                             label,
-                            alternatives.stream()
-                                    .map(each -> new SerializedName(formatter.label(each.type()), each.stableName()))
-                                    .toList(),
+                            alternatives,
+                            each -> new SerializedName(formatter.label(each.type()), each.stableName()),
                             step);
                     alternatives.forEach(each -> visit(each.type(), step.into(label)));
                 }
@@ -175,8 +165,8 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
             }
         }
 
-        private void checkNames(String holder, List<SerializedName> all, Step step) {
-            SerializedName.findProblem(all)
+        private <P> void checkNames(String holder, List<P> parts, Function<P, SerializedName> name, Step step) {
+            SerializedName.findProblem(parts.stream().map(name).toList())
                     .ifPresent(problem -> reject(step.component(holder), "in " + holder + " " + problem.reason()));
         }
 
