@@ -2,6 +2,7 @@ package dev.casty.benchmarks.carts;
 
 import dev.casty.benchmarks.fork.Database;
 import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.DistantDatabase;
 import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.Spread;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
+import dev.casty.benchmarks.payments.Contestant;
+import dev.casty.benchmarks.subject.ClassPaths;
 import dev.casty.benchmarks.subject.Deployment;
 import dev.casty.benchmarks.subject.Findings;
 import dev.casty.benchmarks.subject.Subject;
@@ -71,7 +73,7 @@ public final class CartsBenchmark {
         var folder = Files.createTempDirectory(Files.createDirectories(options.disk()), "casty-carts");
         try (var database = Database.open(options.postgres())) {
             var server = database.describe();
-            var classPath = List.of("-cp", ClassPaths.of(options, folder));
+            var classPath = List.of("-cp", ClassPaths.of(CartsFork.class, options.classes(), options.aot(), folder));
             for (var subject : subjects) {
                 attempt(subject, "the warm-up", () -> warmUp(subject, start(subject, database, folder, classPath)));
             }

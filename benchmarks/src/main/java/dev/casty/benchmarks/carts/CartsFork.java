@@ -6,6 +6,7 @@ import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.WarmUp;
 import dev.casty.benchmarks.subject.Callers;
 import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.DistantDatabase;
 import dev.casty.benchmarks.subject.Parallel;
 import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;

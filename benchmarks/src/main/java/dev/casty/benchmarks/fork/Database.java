@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,15 @@ public final class Database implements AutoCloseable {
         execute(url, "CREATE SCHEMA " + schema);
         schemas.add(schema);
         return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema;
+    }
+
+    /** Drops a schema early, given its URL from {@link #newSchema}. */
+    public static void dropSchema(String schemaUrl) throws SQLException {
+        var name = Pattern.compile(".*currentSchema=(benchmark_\\w+).*").matcher(schemaUrl);
+        if (!name.matches()) {
+            throw new IllegalArgumentException("the URL must come from newSchema()");
+        }
+        execute(schemaUrl, "DROP SCHEMA " + name.group(1) + " CASCADE");
     }
 
     /** Describes the server's version, its durability setting, and any other parameters with these names. */
@@ -83,7 +93,7 @@ public final class Database implements AutoCloseable {
             return;
         }
         for (var schema : schemas) {
-            execute(url, "DROP SCHEMA " + schema + " CASCADE");
+            execute(url, "DROP SCHEMA IF EXISTS " + schema + " CASCADE");
         }
     }
 }

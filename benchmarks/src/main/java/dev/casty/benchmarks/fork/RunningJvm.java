@@ -96,6 +96,17 @@ public final class RunningJvm implements AutoCloseable {
         await();
     }
 
+    /** Starts measuring the CPU time of the harness's other forks. */
+    public CpuTimer startCpuTimerOfOthers() {
+        var command = process.info().command();
+        var others = ProcessHandle.current()
+                .children()
+                .filter(each ->
+                        each.pid() != process.pid() && each.info().command().equals(command))
+                .toList();
+        return new CpuTimer(others::stream);
+    }
+
     boolean hasExited() {
         return exited;
     }

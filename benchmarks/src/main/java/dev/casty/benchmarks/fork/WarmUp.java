@@ -15,7 +15,9 @@ import java.util.function.LongSupplier;
  * limit, because code that waits for I/O reaches the optimizing compiler's thresholds only after a lull.
  */
 public final class WarmUp {
-    private static final double MAX_COMPILER_SHARE = 0.1;
+    /** The share of the time below which the compilers count as idle. */
+    public static final double MAX_COMPILER_SHARE = 0.1;
+
     private static final long MIN_WINDOW_MILLIS = 1_000;
     private static final long MAX_WINDOW_MILLIS = 5_000;
 

@@ -42,6 +42,25 @@ final class Arguments {
         return Optional.ofNullable(values.get(option));
     }
 
+    int number(String option, int min, int byDefault) {
+        return value(option).map(each -> parse(option, each, min)).orElse(byDefault);
+    }
+
+    /** Returns the numbers in an option's comma-separated list. */
+    List<Integer> numbers(String option, int min, int byDefault) {
+        return Arrays.stream(value(option).orElse(Integer.toString(byDefault)).split(",", -1))
+                .map(each -> parse(option, each, min))
+                .toList();
+    }
+
+    private static int parse(String option, String word, int min) {
+        if (!word.matches("[0-9]+") || Integer.parseInt(word) < min) {
+            throw new IllegalArgumentException(
+                    "%s must be a number of at least %d, but was %s".formatted(option, min, word));
+        }
+        return Integer.parseInt(word);
+    }
+
     /** Returns the constants in an option's comma-separated list, or all of them for {@code all}. */
     <E extends Enum<E>> List<E> selection(String option, E[] constants, List<E> defaults) {
         var value = values.get(option);

@@ -3,7 +3,6 @@ package dev.casty.benchmarks.harness;
 import dev.casty.benchmarks.carts.CartLoad;
 import dev.casty.benchmarks.carts.CartOptions;
 import dev.casty.benchmarks.fork.Plan;
-import dev.casty.benchmarks.payments.PaymentLoad;
 import dev.casty.benchmarks.payments.PaymentOptions;
 import dev.casty.benchmarks.payments.PaymentsBenchmark;
 import dev.casty.benchmarks.subject.Subject;
@@ -37,32 +36,30 @@ record Options(
         --part LIST       %s
         --workload LIST   for workloads, which becomes the default part: %s
         --peer LIST       likewise: %s
-        --payment LIST    for payments, which becomes the default part: %s
-        --stored-ids N    likewise: the request ids that stored-ids begins with; ten million by default
         --subject LIST    for carts, which becomes the default part, and for payments, http and warm-up: %s
         --load LIST       for carts and, except for cold and distant, http: %s
         --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
-        --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25)
+        --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25); payments add SUBJECT+aot
         --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL instead of a temporary server
         --forks N         JVMs per result in the other parts; by default 1 for parts of the page, and otherwise 5
         --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
         --quick           run just long enough to see that the benchmarks work
         --output FILE     the page to update; by default docs/performance.md for a complete run, and otherwise none
+        %s\
         """.formatted(
                     Arguments.ids(Part.values()),
                     Arguments.ids(Workload.values()),
                     Arguments.ids(Peer.values()),
-                    Arguments.ids(PaymentLoad.values()),
                     Arguments.ids(Subject.values()),
-                    Arguments.ids(CartLoad.values()));
+                    Arguments.ids(CartLoad.values()),
+                    PaymentArguments.USAGE);
 
     private static final Set<String> FLAGS = Set.of("--quick", "--aot");
-    private static final Set<String> WITH_VALUE = Set.of(
+    private static final Set<String> WITH_VALUE = PaymentArguments.union(
+            PaymentArguments.OWN,
             "--part",
             "--workload",
             "--peer",
-            "--payment",
-            "--stored-ids",
             "--subject",
             "--load",
             "--classes",
@@ -77,10 +74,14 @@ record Options(
      * @throws IllegalArgumentException if an argument is invalid
      */
     static Options read(String... words) {
-        var arguments = new Arguments(FLAGS, WITH_VALUE, words);
+        var selections = List.of(String.join(" ", words).split(" --then ", -1));
+        var arguments = new Arguments(FLAGS, WITH_VALUE, selections.getFirst());
         boolean quick = arguments.hasAny("--quick");
         var disk = Path.of(arguments.value("--disk").orElse(System.getProperty("java.io.tmpdir")));
         var parts = arguments.selection("--part", Part.values(), defaultParts(arguments));
+        if (selections.size() > 1 && !parts.contains(Part.PAYMENTS)) {
+            throw new IllegalArgumentException("--then has no effect on the selected parts");
+        }
         boolean complete = parts.equals(Part.ON_PAGE) && !arguments.hasAny("--quick", "--part");
         var subjects = arguments.selection("--subject", Subject.values(), List.of());
         var postgres = arguments.value("--postgres").orElse(null);
@@ -90,13 +91,7 @@ record Options(
                 parts,
                 arguments.selection("--workload", Workload.values(), Workloads.ON_PAGE),
                 arguments.selection("--peer", Peer.values(), Workloads.PEERS_ON_PAGE),
-                new PaymentOptions(
-                        subjects,
-                        arguments.selection("--payment", PaymentLoad.values(), List.of(PaymentLoad.values())),
-                        arguments.value("--stored-ids").map(Integer::parseInt).orElse(quick ? 10_000 : 10_000_000),
-                        quick,
-                        disk,
-                        postgres),
+                PaymentArguments.read(arguments, selections.subList(1, selections.size()), disk),
                 new CartOptions(
                         subjects,
                         arguments.selection("--load", CartLoad.values(), List.of()),
@@ -115,7 +110,7 @@ record Options(
         if (arguments.hasAny("--workload", "--peer")) {
             return List.of(Part.WORKLOADS);
         }
-        if (arguments.hasAny("--payment", "--stored-ids")) {
+        if (PaymentArguments.OWN.stream().anyMatch(arguments::hasAny)) {
             return List.of(Part.PAYMENTS);
         }
         return arguments.hasAny("--subject", "--load", "--classes", "--aot") ? List.of(Part.CARTS) : Part.ON_PAGE;
@@ -126,12 +121,14 @@ record Options(
         requireEffect(arguments, "--postgres", singleFork);
         requireEffect(arguments, "--forks", EnumSet.complementOf(singleFork));
         requireEffect(arguments, "--subject", Set.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.WARM_UP));
-        requireEffect(arguments, "--payment", Set.of(Part.PAYMENTS));
-        requireEffect(arguments, "--stored-ids", Set.of(Part.PAYMENTS));
+        PaymentArguments.OWN.forEach(each -> requireEffect(arguments, each, Set.of(Part.PAYMENTS)));
         requireEffect(arguments, "--load", Set.of(Part.CARTS, Part.HTTP));
-        if (arguments.hasAny("--classes", "--aot")
-                && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
-            throw new IllegalArgumentException("--classes and --aot work only with the parts carts and warm-up");
+        if (arguments.hasAny("--aot")
+                && !Set.of(Part.PAYMENTS, Part.CARTS, Part.WARM_UP).containsAll(parts)) {
+            throw new IllegalArgumentException("--aot works only with the parts payments, carts and warm-up");
+        }
+        if (arguments.hasAny("--classes") && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
+            throw new IllegalArgumentException("--classes works only with the parts carts and warm-up");
         }
         if (parts.contains(Part.HTTP)
                 && !Collections.disjoint(carts.loads(), Set.of(CartLoad.COLD, CartLoad.DISTANT))) {
@@ -139,10 +136,7 @@ record Options(
         }
         if (parts.contains(Part.PAYMENTS) && !PaymentsBenchmark.SUBJECTS.containsAll(payments.subjects())) {
             throw new IllegalArgumentException(
-                    "the part payments supports only the subjects transaction, casty and casty-cluster");
-        }
-        if (payments.storedIds() < 0) {
-            throw new IllegalArgumentException("--stored-ids must not be negative, but was " + payments.storedIds());
+                    "the part payments supports only the subjects transaction, upsert, casty and casty-cluster");
         }
         if (forks < 0) {
             throw new IllegalArgumentException("--forks must not be negative, but was " + forks);

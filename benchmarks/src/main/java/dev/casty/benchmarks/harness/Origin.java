@@ -23,7 +23,9 @@ record Origin(LocalDate date, String conditions) {
                 "at %s%s%s: %s"
                         .formatted(
                                 commit(checkout),
-                                options.carts().aot() ? ", with an AOT cache" : "",
+                                options.carts().aot() && !options.parts().equals(List.of(Part.PAYMENTS))
+                                        ? ", with an AOT cache"
+                                        : "",
                                 options.quick() ? ", **in a quick run, whose figures are meaningless**" : "",
                                 Machine.describe()));
     }

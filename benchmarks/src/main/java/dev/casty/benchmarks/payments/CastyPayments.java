@@ -35,9 +35,18 @@ record CastyPayments(ActorSystem system) implements PaymentNode {
     }
 
     @Override
-    public long balance(int owner) {
-        return WalletRef.of(system, owner).ask(new Wallet.GetBalance())
-                + AccountRef.of(system, owner).ask(new Account.GetBalance());
+    public long walletBalance(int owner) {
+        return WalletRef.of(system, owner).ask(new Wallet.GetBalance());
+    }
+
+    @Override
+    public long accountBalance(int owner) {
+        return AccountRef.of(system, owner).ask(new Account.GetBalance());
+    }
+
+    @Override
+    public String balancesQuery() {
+        return "SELECT substring(actor_name FROM '[0-9]+$')::int, balance FROM casty_view_balance WHERE balance <> 0";
     }
 
     @Override

@@ -2,54 +2,54 @@ package dev.casty.benchmarks.payments;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.function.ToLongFunction;
 
 /**
- * A sample of the database's cumulative counters.
+ * A sample of the database's cumulative counters. The first two cover the whole server and are current. The others
+ * cover the subject's schema, and each connection publishes them only about once a second.
  *
- * @param payments the number of payments that were complete at the time
- * @param walBytes the WAL position of the whole server
- * @param rows the rows inserted, updated or deleted in the subject's schema
- * @param expiredIds the rows deleted from the subject's table of request ids
- * @param otherRows the rows written in all other schemas
+ * @param commits the transactions that have written anything
+ * @param rows the rows inserted, updated or deleted
+ * @param lookups the searches in the primary key of the request ids
  */
-record DatabaseCounters(long payments, long walBytes, long rows, long expiredIds, long otherRows) {
+record DatabaseCounters(
+        long walBytes, long commits, long rows, long states, long events, long ids, long expiredIds, long lookups) {
     /** Avoids {@code pg_stat_user_tables}, whose joins would add noticeably to the database's CPU time. */
     private static final String QUERY = """
-        SELECT pg_current_wal_lsn() - '0/0', sum(written) FILTER (WHERE own),
-            sum(deleted) FILTER (WHERE own AND relname LIKE '%request'), sum(written) FILTER (WHERE NOT own)
+        SELECT pg_current_wal_lsn() - '0/0', txid_snapshot_xmax(txid_current_snapshot()),
+            sum(written + deleted),
+            sum(written) FILTER (WHERE relname IN ('casty_actor', 'account', 'wallet')),
+            sum(written) FILTER (WHERE relname IN ('casty_event', 'entry')),
+            sum(written) FILTER (WHERE relname LIKE '%request'),
+            sum(deleted) FILTER (WHERE relname LIKE '%request'),
+            sum(pg_stat_get_numscans(oid)) FILTER (WHERE relname LIKE '%request_pkey')
         FROM (
-            SELECT relname, relnamespace = current_schema()::text::regnamespace AS own,
-                pg_stat_get_tuples_deleted(oid) AS deleted,
-                pg_stat_get_tuples_inserted(oid) + pg_stat_get_tuples_updated(oid)
-                    + pg_stat_get_tuples_deleted(oid) AS written
-            FROM pg_class WHERE relkind = 'r' AND relnamespace <> 'pg_catalog'::regnamespace) tables
+            SELECT oid, relname, pg_stat_get_tuples_deleted(oid) AS deleted,
+                pg_stat_get_tuples_inserted(oid) + pg_stat_get_tuples_updated(oid) AS written
+            FROM pg_class WHERE relnamespace = current_schema()::text::regnamespace) relations
         """;
 
-    static DatabaseCounters sample(Connection connection, long payments) throws SQLException {
+    static DatabaseCounters sample(Connection connection) throws SQLException {
         try (var statement = connection.prepareStatement(QUERY);
                 var row = statement.executeQuery()) {
             row.next();
-            return new DatabaseCounters(payments, row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
+            return new DatabaseCounters(
+                    row.getLong(1),
+                    row.getLong(2),
+                    row.getLong(3),
+                    row.getLong(4),
+                    row.getLong(5),
+                    row.getLong(6),
+                    row.getLong(7),
+                    row.getLong(8));
         }
     }
 
-    /**
-     * Returns a counter's growth per payment, as the slope of a least-squares line. A connection publishes its row
-     * counts only about once a second, which would distort the difference between the first and the last sample.
-     */
-    static double perPayment(List<DatabaseCounters> samples, ToLongFunction<DatabaseCounters> counter) {
-        double meanPayments =
-                samples.stream().mapToLong(DatabaseCounters::payments).average().orElseThrow();
-        double meanCount = samples.stream().mapToLong(counter).average().orElseThrow();
-        double covariance = 0;
-        double variance = 0;
-        for (var each : samples) {
-            double payments = each.payments - meanPayments;
-            covariance += payments * (counter.applyAsLong(each) - meanCount);
-            variance += payments * payments;
-        }
-        return covariance / variance;
+    /** Returns the number of payments whose rows have been published, which lags as much as the other counters. */
+    double publishedPayments(PaymentLoad load) {
+        return switch (load) {
+            case WALLET -> (double) ids;
+            case DEPOSIT -> (double) events;
+            case TRANSFER, MERCHANT, ATOMIC, CONTENDED, SAGA, STORED_IDS -> events / 2.0;
+        };
     }
 }

@@ -14,12 +14,12 @@ public enum PaymentLoad {
     ATOMIC("Atomic"),
     /** {@link #ATOMIC} among {@value #FEW_ACCOUNTS} accounts. */
     CONTENDED("Atomic, ten accounts"),
-    /** A transfer that either account could refuse. It leaves many actors in memory, so no load follows in its JVM. */
+    /** A transfer that either account could refuse. */
     SAGA("Saga"),
     /** A {@link #TRANSFER} with a large table of request ids, while ids expire and checkpoints run. */
     STORED_IDS("Transfer, with stored ids");
 
-    static final int FEW_ACCOUNTS = 10;
+    public static final int FEW_ACCOUNTS = 10;
 
     private final String title;
 
@@ -29,6 +29,20 @@ public enum PaymentLoad {
 
     String title() {
         return title;
+    }
+
+    /** Returns the load that warms up the code of this load. */
+    PaymentLoad warmUpLoad() {
+        return switch (this) {
+            case MERCHANT, STORED_IDS -> TRANSFER;
+            case CONTENDED -> ATOMIC;
+            case WALLET, DEPOSIT, TRANSFER, ATOMIC, SAGA -> this;
+        };
+    }
+
+    /** Whether Casty stores confirmations and closes channels long after the payment. */
+    boolean hasLateBookkeeping() {
+        return isDelivered() || this == SAGA;
     }
 
     /** Whether Casty may reply before the payee has been credited. */

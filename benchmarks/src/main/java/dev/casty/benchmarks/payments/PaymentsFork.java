@@ -2,148 +2,122 @@ package dev.casty.benchmarks.payments;
 
 import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.fork.RunningJvm;
-import dev.casty.benchmarks.fork.WarmUp;
-import dev.casty.benchmarks.subject.Callers;
 import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.DistantDatabase;
+import dev.casty.benchmarks.subject.Parallel;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The main class of a JVM that runs all nodes of one subject, and their callers, on the harness's commands. */
 final class PaymentsFork {
-    static final String RATE = "rate";
-    static final String PAYMENTS = "payments";
-    static final String P99 = "p99-nanos";
-    static final String ROWS = "rows";
-    static final String WAL_BYTES = "wal-bytes";
-    static final String EXPIRED_IDS = "expired-ids";
-    static final String OTHER_ROWS = "other-rows";
-    static final String SECONDS = "seconds";
-    static final String FAILED = "failed";
-    static final String WRONG = "wrong";
+    private @Nullable Service service;
+    private @Nullable RunningLoad load;
 
-    private static final String ACCOUNTS = "benchmark.accounts";
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
-
-    private final PaymentTraffic traffic;
-    private final Connection database;
-    /** Passes the expected balances to the JVM of the final audit. */
-    private final Path balancesFile;
-
-    private @Nullable Callers callers;
+    private record Service(PaymentTraffic traffic, Connection database, Path balancesFile) {}
 
     enum Command {
-        /** Takes a load, and the minimum and maximum lead-in. The callers keep running until {@link #STOP}. */
+        /** Starts the nodes. Takes the number of accounts and a {@link Deployment}. */
+        OPEN,
+        /** Takes a load and a number of accounts, each of which then pays once. */
+        RING,
+        /** Starts the callers. Takes a load, the numbers of callers and accounts, and the added milliseconds. */
         START,
-        /** Takes a duration. */
-        ROUND,
-        /** Stops the callers, and audits the balances. */
+        /** Reports the JVM's metrics for one second. */
+        OBSERVE,
+        /** Takes a number of seconds, and reports all metrics for them. */
+        BURST,
+        /** Stops the callers, and reports the number of failed calls. */
         STOP,
-        /** Creates the templates for {@link StoredIds}, and audits the balances. */
-        SEED,
-        /** Audits the balances that an earlier JVM has left. */
-        AUDIT
+        /** Reports the heap after a garbage collection. */
+        HEAP,
+        /** Reports the number of wrong balances. */
+        AUDIT,
+        /** Takes a number of accounts, and saves their expected balances for another JVM. */
+        SAVE,
+        /** Asks the accounts that an earlier JVM has saved, and reports the number of wrong balances. */
+        AUDIT_SAVED,
+        /** Stops the nodes. */
+        CLOSE
     }
 
-    private PaymentsFork(Deployment deployment) throws InterruptedException, ExecutionException, SQLException {
-        traffic = new PaymentTraffic(deployment, Integer.parseInt(System.getProperty(ACCOUNTS)));
-        database = DriverManager.getConnection(deployment.url());
-        balancesFile = deployment.folder().resolve("balances");
-    }
-
-    static RunningJvm start(String purpose, Deployment deployment, int accounts) throws IOException {
-        return deployment.fork(purpose, PaymentsFork.class, List.of("-D" + ACCOUNTS + "=" + accounts), TIMEOUT);
-    }
+    private PaymentsFork() {}
 
     public static void main(String[] args) {
-        ParentJvm.serve(() -> new PaymentsFork(Deployment.parse(args))::execute);
+        ParentJvm.serve(() -> new PaymentsFork()::execute);
     }
 
     private void execute(List<String> words)
             throws InterruptedException, ExecutionException, IOException, SQLException {
         switch (Command.valueOf(words.getFirst())) {
-            case START ->
-                leadIn(PaymentLoad.valueOf(words.get(1)), Duration.parse(words.get(2)), Duration.parse(words.get(3)));
-            case ROUND -> round(Objects.requireNonNull(callers), Duration.parse(words.get(1)));
-            case STOP -> stop(Objects.requireNonNull(callers));
-            case SEED -> {
-                traffic.payInRing();
-                settle();
+            case OPEN ->
+                open(number(words, 1), Deployment.parse(words.stream().skip(2).toArray(String[]::new)));
+            case RING -> service().traffic.payInRing(PaymentLoad.valueOf(words.get(1)), number(words, 2));
+            case START -> {
+                DistantDatabase.setRoundTrip(Duration.ofMillis(number(words, 4)));
+                load = new RunningLoad(
+                        service().traffic, PaymentLoad.valueOf(words.get(1)), number(words, 2), number(words, 3));
             }
-            case AUDIT ->
-                audit(Files.readAllLines(balancesFile).stream()
-                        .map(Long::valueOf)
-                        .toList());
+            case OBSERVE -> Objects.requireNonNull(load).observe(1);
+            case BURST -> Objects.requireNonNull(load).burst(number(words, 1), service().database);
+            case STOP -> {
+                new Reading("failed", (double) Objects.requireNonNull(load).stop()).print();
+                load = null;
+                DistantDatabase.setRoundTrip(Duration.ZERO);
+            }
+            case HEAP -> {
+                System.gc();
+                Metric.HEAP.print(
+                        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6);
+            }
+            case AUDIT -> new Reading("wrong", (double) service().traffic.audit(service().database)).print();
+            case SAVE -> save(number(words, 1));
+            case AUDIT_SAVED -> auditSaved();
+            case CLOSE -> {
+                service().traffic.close();
+                service().database.close();
+                service = null;
+            }
         }
     }
 
-    private void leadIn(PaymentLoad load, Duration minimum, Duration limit) throws InterruptedException {
-        var warmUp = new WarmUp(limit);
-        var started = new Callers(caller -> {
-            traffic.payAtRandom(caller, load);
-            return true;
-        });
-        callers = started;
-        int seconds = 0;
-        do {
-            Thread.sleep(Duration.ofSeconds(1));
-            seconds++;
-        } while (!warmUp.isOver()
-                || seconds < minimum.toSeconds()
-                || started.completed() + started.failed() < Callers.COUNT);
-        ParentJvm.report(warmUp);
-        new Reading(SECONDS, seconds).print();
+    private void open(int accounts, Deployment deployment)
+            throws InterruptedException, ExecutionException, SQLException {
+        service = new Service(
+                new PaymentTraffic(deployment, accounts),
+                DriverManager.getConnection(deployment.url()),
+                deployment.folder().resolve("balances"));
     }
 
-    private void round(Callers running, Duration length) throws InterruptedException, SQLException {
-        running.takeLatencyNanos();
-        var samples = new ArrayList<>(List.of(DatabaseCounters.sample(database, traffic.completed())));
-        long startNanos = System.nanoTime();
-        while (System.nanoTime() - startNanos < length.toNanos()) {
-            Thread.sleep(SAMPLE_INTERVAL);
-            samples.add(DatabaseCounters.sample(database, traffic.completed()));
-        }
-        var first = samples.getFirst();
-        var last = samples.getLast();
-        double payments = (double) (last.payments() - first.payments());
-        if (payments == 0) {
-            throw new IllegalStateException("no payment was completed in a round of " + length);
-        }
-        new Reading(RATE, payments * 1e9 / (System.nanoTime() - startNanos)).print();
-        new Reading(PAYMENTS, payments).print();
-        new Reading(P99, (double) running.takeLatencyNanos().getValueAtPercentile(99)).print();
-        new Reading(WAL_BYTES, (last.walBytes() - first.walBytes()) / payments).print();
-        new Reading(ROWS, DatabaseCounters.perPayment(samples, DatabaseCounters::rows)).print();
-        new Reading(EXPIRED_IDS, DatabaseCounters.perPayment(samples, DatabaseCounters::expiredIds)).print();
-        new Reading(OTHER_ROWS, DatabaseCounters.perPayment(samples, DatabaseCounters::otherRows)).print();
+    private void save(int accounts) throws IOException {
+        var balances = IntStream.range(0, accounts).mapToLong(service().traffic.expected()::ofAccount);
+        Files.write(service().balancesFile, balances.mapToObj(Long::toString).toList());
     }
 
-    private void stop(Callers running) throws InterruptedException, ExecutionException, IOException {
-        running.stop();
-        new Reading(FAILED, (double) running.failed()).print();
-        settle();
+    private void auditSaved() throws IOException, InterruptedException, ExecutionException {
+        var saved = Files.readAllLines(service().balancesFile);
+        var node = service().traffic.node();
+        var matches =
+                Parallel.map(saved.size(), owner -> node.accountBalance(owner) == Long.parseLong(saved.get(owner)));
+        new Reading("wrong", Collections.frequency(matches, false)).print();
     }
 
-    /** An actor replies only when its earlier changes are durable, so the JVM may be killed after this audit. */
-    private void settle() throws InterruptedException, ExecutionException, IOException {
-        traffic.awaitCredits();
-        var balances = traffic.expectedBalances();
-        Files.write(balancesFile, balances.stream().map(String::valueOf).toList());
-        audit(balances);
+    private Service service() {
+        return Objects.requireNonNull(service);
     }
 
-    private void audit(List<Long> balances) throws InterruptedException, ExecutionException {
-        new Reading(WRONG, (double) traffic.countWrong(balances)).print();
+    private static int number(List<String> words, int index) {
+        return Integer.parseInt(words.get(index));
     }
 }

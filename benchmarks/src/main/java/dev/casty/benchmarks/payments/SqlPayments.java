@@ -22,8 +22,16 @@ final class SqlPayments implements PaymentNode {
     private static final String UPDATE_ACCOUNT =
             "UPDATE account SET balance = balance + ? WHERE id = ? AND NOT frozen RETURNING balance";
     private static final String ADD_ENTRY = "INSERT INTO entry (account, cents, balance) VALUES (?, ?, ?) RETURNING id";
-    private static final String BALANCE =
-            "SELECT wallet.balance + account.balance FROM wallet JOIN account USING (id) WHERE id = ?";
+
+    /** A repeated id violates the primary key, which aborts the transaction without the client's help. */
+    private static final String REMEMBER_OR_ABORT = "INSERT INTO request VALUES (?, now() + interval '1 day')";
+
+    /** Likewise, a frozen account violates {@code NOT NULL}. */
+    private static final String BOOK_OR_ABORT = """
+        WITH booked AS (
+            UPDATE account SET balance = CASE WHEN NOT frozen THEN balance + ? END WHERE id = ? RETURNING id, balance)
+        INSERT INTO entry (account, cents, balance) SELECT id, ?, balance FROM booked RETURNING balance
+        """;
 
     private static final int EXPIRY_PAGE = 1_000;
 
@@ -37,10 +45,12 @@ final class SqlPayments implements PaymentNode {
         """.formatted(EXPIRY_PAGE);
 
     private final ConnectionPool pool;
+    private final boolean inOneRoundTrip;
     private final ScheduledExecutorService expiry = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> expiryTask;
 
-    SqlPayments(String url) {
+    SqlPayments(String url, boolean inOneRoundTrip) {
+        this.inOneRoundTrip = inOneRoundTrip;
         pool = new ConnectionPool(url);
         expiryTask = expiry.scheduleWithFixedDelay(this::deleteExpired, 0, 1, TimeUnit.SECONDS);
     }
@@ -59,23 +69,49 @@ final class SqlPayments implements PaymentNode {
                 WITH (autovacuum_vacuum_scale_factor = 0.05, vacuum_truncate = false);
             CREATE INDEX ON request (expires_at);
             INSERT INTO wallet SELECT generate_series(0, %d), 0;
-            INSERT INTO account SELECT id, false, 0 FROM wallet;
-            ANALYZE wallet, account
+            INSERT INTO account SELECT id, false, 0 FROM wallet
             """.formatted(Payment.MAX_OVERDRAFT, lastOwner));
+        Database.execute(url, "VACUUM ANALYZE wallet, account");
     }
 
+    /** Also fails if expiry has failed, because the service would otherwise do less work than it should. */
     @Override
     public void pay(Payment payment) throws SQLException {
-        pool.call(connection -> {
-            connection.setAutoCommit(false);
-            query(connection, REMEMBER, payment.id());
-            long balance = 0;
-            for (int owner : payment.owners()) {
-                balance = book(connection, payment, owner);
+        if (expiryTask.state() == Future.State.FAILED) {
+            throw new SQLException(expiryTask.exceptionNow());
+        }
+        pool.call(connection -> inOneRoundTrip ? payAtOnce(connection, payment) : payStepByStep(connection, payment));
+    }
+
+    /** The driver sends the statements together, and the server runs them as one implicit transaction. */
+    private static long payAtOnce(Connection connection, Payment payment) throws SQLException {
+        boolean isWallet = payment.load() == PaymentLoad.WALLET;
+        int[] owners = payment.owners();
+        var booking = isWallet ? ";" + UPDATE_WALLET : ";" + BOOK_OR_ABORT;
+        try (var statement = connection.prepareStatement(REMEMBER_OR_ABORT + booking.repeat(owners.length))) {
+            int index = 1;
+            statement.setString(index++, payment.id());
+            for (int owner : owners) {
+                statement.setLong(index++, payment.centsFor(owner));
+                statement.setLong(index++, owner);
+                if (!isWallet) {
+                    statement.setLong(index++, payment.centsFor(owner));
+                }
             }
-            connection.commit();
-            return balance;
-        });
+            statement.execute();
+            return statement.getUpdateCount();
+        }
+    }
+
+    private static long payStepByStep(Connection connection, Payment payment) throws SQLException {
+        connection.setAutoCommit(false);
+        query(connection, REMEMBER, payment.id());
+        long balance = 0;
+        for (int owner : payment.owners()) {
+            balance = book(connection, payment, owner);
+        }
+        connection.commit();
+        return balance;
     }
 
     private static long book(Connection connection, Payment payment, long owner) throws SQLException {
@@ -88,13 +124,19 @@ final class SqlPayments implements PaymentNode {
         return balance;
     }
 
-    /** Also fails if expiry has failed, so that the audit rejects a run that did less work than it should. */
     @Override
-    public long balance(int owner) throws SQLException {
-        if (expiryTask.state() == Future.State.FAILED) {
-            throw new SQLException(expiryTask.exceptionNow());
-        }
-        return pool.call(connection -> query(connection, BALANCE, owner));
+    public long walletBalance(int owner) throws SQLException {
+        return pool.call(connection -> query(connection, "SELECT balance FROM wallet WHERE id = ?", owner));
+    }
+
+    @Override
+    public long accountBalance(int owner) throws SQLException {
+        return pool.call(connection -> query(connection, "SELECT balance FROM account WHERE id = ?", owner));
+    }
+
+    @Override
+    public String balancesQuery() {
+        return "SELECT id, balance FROM account WHERE balance <> 0";
     }
 
     private void deleteExpired() {

@@ -27,9 +27,14 @@ public final class Callers {
         boolean call(int caller) throws SQLException;
     }
 
-    /** Starts the threads. */
+    /** Starts {@value #COUNT} threads. */
     public Callers(Load load) {
-        for (int i = 0; i < COUNT; i++) {
+        this(COUNT, load);
+    }
+
+    /** Starts the threads. */
+    public Callers(int count, Load load) {
+        for (int i = 0; i < count; i++) {
             int caller = i;
             threads.add(Thread.startVirtualThread(() -> run(load, caller)));
         }

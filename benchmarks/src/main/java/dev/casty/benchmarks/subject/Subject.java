@@ -8,6 +8,7 @@ public enum Subject {
     TRANSACTION("Hand-written transaction", 1),
     /** The baseline for clusters over HTTP, where each process costs its own web server and compiler. */
     TRANSACTION_INSTANCES("Hand-written transaction, three instances", 3),
+    /** The baseline that needs only one round trip to the database. */
     UPSERT("Single upsert", 1),
     CASTY("Casty, one process", 1),
     CASTY_CLUSTER("Casty, three nodes", 3),

@@ -24,12 +24,24 @@ class OptionsTest {
     }
 
     @Test
+    void eachSelectionOfPaymentsAddsAllCombinationsOfItsLists() {
+        var options = Options.read("--payment atomic --callers 1,8 --accounts 10,20 --then --payment saga");
+
+        assertThat(options.payments().cases())
+                .map(each -> each.load() + " " + each.callers() + " " + each.accounts())
+                .containsExactly("ATOMIC 1 10", "ATOMIC 8 10", "ATOMIC 1 20", "ATOMIC 8 20", "SAGA 64 10000");
+    }
+
+    @Test
     void anOptionThatCannotTakeEffectIsAnError() {
         for (var each : List.of(
                 "--part http --aot",
                 "--part http --load cold",
                 "--part carts --forks 2",
                 "--load x",
+                "--callers 0",
+                "--jvm -Xmx1g",
+                "--part carts --then --payment saga",
                 "--part carts --stored-ids 5",
                 "--part payments --subject pekko")) {
             assertThatThrownBy(() -> Options.read(each), each).isInstanceOf(IllegalArgumentException.class);

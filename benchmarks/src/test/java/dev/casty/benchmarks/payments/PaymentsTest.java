@@ -1,7 +1,6 @@
 package dev.casty.benchmarks.payments;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.benchmarks.fork.Database;
@@ -11,9 +10,8 @@ import dev.casty.testkit.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +26,7 @@ class PaymentsTest {
     void everyLoadPassesTheAuditOnAFilledTableOfIds() throws Exception {
         assumeTrue(PostgresServer.isInstalled(), PostgresServer.MISSING);
         try (var database = Database.open(null, "fsync=off")) {
-            for (var subject : List.of(Subject.TRANSACTION, Subject.CASTY)) {
+            for (var subject : List.of(Subject.TRANSACTION, Subject.UPSERT, Subject.CASTY)) {
                 var deployment = PaymentTraffic.deploy(subject, database.newSchema(), folder, ACCOUNTS);
                 fill(deployment);
                 payAndAudit(deployment);
@@ -37,9 +35,10 @@ class PaymentsTest {
     }
 
     private static void fill(Deployment deployment) throws Exception {
-        try (var traffic = new PaymentTraffic(deployment, ACCOUNTS)) {
-            traffic.payInRing();
-            traffic.awaitCredits();
+        try (var traffic = new PaymentTraffic(deployment, ACCOUNTS);
+                var database = DriverManager.getConnection(deployment.url())) {
+            traffic.payInRing(PaymentLoad.TRANSFER, ACCOUNTS);
+            assertThat(traffic.audit(database)).isZero();
         }
         StoredIds.fill(deployment, STORED_IDS, STORED_IDS, Duration.ofMinutes(1));
 
@@ -52,27 +51,32 @@ class PaymentsTest {
     }
 
     private static void payAndAudit(Deployment deployment) throws Exception {
-        try (var traffic = new PaymentTraffic(deployment, ACCOUNTS)) {
+        try (var traffic = new PaymentTraffic(deployment, ACCOUNTS);
+                var database = DriverManager.getConnection(deployment.url())) {
             for (var load : PaymentLoad.values()) {
-                traffic.payAtRandom(0, load);
+                traffic.payAtRandom(0, load, ACCOUNTS);
             }
-            traffic.awaitCredits();
 
+            assertThat(traffic.audit(database)).isZero();
             assertThat(traffic.completed()).isEqualTo(PaymentLoad.values().length);
-            var balances = new ArrayList<>(traffic.expectedBalances());
-            assertThat(traffic.countWrong(balances)).isZero();
-            balances.set(0, balances.getFirst() + 1);
-            assertThat(traffic.countWrong(balances)).isOne();
+            var expected = traffic.expected();
+            expected.add(Payment.of(PaymentLoad.DEPOSIT, 0, 1));
+            expected.add(Payment.of(PaymentLoad.WALLET, 0, 1));
+            assertThat(expected.countWrongAccounts(traffic.node(), database)).isOne();
+            assertThat(expected.countWrongWallets(traffic.node())).isEqualTo(2);
         }
     }
 
     @Test
-    void rowCountsThatArePublishedLateHardlyDistortTheRowsPerPayment() {
-        // Five rows per payment are published at every fifth sample, so the last sample lacks an eighth of them.
-        var samples = LongStream.range(0, 35)
-                .mapToObj(i -> new DatabaseCounters(1_000 * i, 0, 5_000 * (i - i % 5), 0, 0))
-                .toList();
+    void oneGoodSecondEndsNeitherTheWarmUpNorTheClimbToTheWarmRate() {
+        var curve = new WarmUpCurve();
+        IntStream.range(0, 10).forEach(second -> curve.add(100, 1));
+        curve.add(1_000, 0);
+        assertThat(curve.isCompilerIdle()).isFalse();
 
-        assertThat(DatabaseCounters.perPayment(samples, DatabaseCounters::rows)).isCloseTo(5, within(0.1));
+        IntStream.range(0, 4).forEach(second -> curve.add(1_000, 0));
+
+        assertThat(curve.isCompilerIdle()).isTrue();
+        assertThat(curve.secondsTo80Percent()).isEqualTo(13);
     }
 }

@@ -1,4 +1,4 @@
-package dev.casty.benchmarks.carts;
+package dev.casty.benchmarks.subject;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import javax.net.SocketFactory;
  */
 public final class DistantDatabase extends SocketFactory {
     /** The parameter that makes a JDBC URL use this factory. */
-    static final String URL_PARAMETER = "socketFactory=" + DistantDatabase.class.getName();
+    public static final String URL_PARAMETER = "socketFactory=" + DistantDatabase.class.getName();
 
     private static volatile long roundTripNanos;
 
@@ -23,7 +23,7 @@ public final class DistantDatabase extends SocketFactory {
     public DistantDatabase() {}
 
     /** Applies to open connections too. */
-    static void setRoundTrip(Duration time) {
+    public static void setRoundTrip(Duration time) {
         roundTripNanos = time.toNanos();
     }
 
