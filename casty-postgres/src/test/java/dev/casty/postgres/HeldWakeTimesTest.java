@@ -11,7 +11,9 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.ReadModels;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,33 @@ class HeldWakeTimesTest {
             assertThat(open.due(15_000, 20_000, 10).join().keys()).containsExactly("/failed");
             write(open, null, "/failed", 2, WakeTime.NEVER, false);
             assertThat(open.due(20_000, 25_000, 10).join()).isEqualTo(Due.NOTHING);
+        }
+    }
+
+    @Test
+    void aHoldCanBeExtendedUntilItIsReleased() {
+        try (var open = sql.journal().open()) {
+            var holds = Objects.requireNonNull(ReadModels.wakeHoldsOf(open));
+            write(open, null, "/waiting", 1, 10_000, true);
+
+            assertThat(holds.extend("/waiting", 18_000)).isTrue();
+            assertThat(open.due(10_000, 15_000, 10).join()).isEqualTo(new Due(List.of(), 18_000));
+            assertThat(open.due(18_000, 23_000, 10).join().keys()).containsExactly("/waiting");
+            assertThat(holds.extend("/waiting", 26_000)).isFalse();
+        }
+    }
+
+    @Test
+    void aRestartedProcessWakesTheLatestSendersFirst() {
+        try (var open = sql.journal().open()) {
+            for (var key : List.of("/a", "/b", "/c")) {
+                write(open, null, key, 1, 10_000, true);
+            }
+        }
+        sql.run("UPDATE $.casty_actor SET changed_at = changed_at - interval '30 s' WHERE key <> '/b'");
+
+        try (var open = sql.journal().open()) {
+            assertThat(open.due(1_000, 6_000, 1).join().keys()).containsExactly("/b");
         }
     }
 

@@ -32,6 +32,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.WakeHolds;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.telemetry.Figure;
@@ -213,6 +214,11 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     @Override
     public boolean wakesActors() {
         return true;
+    }
+
+    @Override
+    public WakeHolds wakeHolds() {
+        return heldWakeTimes;
     }
 
     @Override

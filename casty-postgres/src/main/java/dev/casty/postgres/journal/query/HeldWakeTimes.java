@@ -3,14 +3,15 @@ package dev.casty.postgres.journal.query;
 import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.runtime.storage.readmodel.WakeHolds;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -20,21 +21,22 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>The row of such an actor has the constant {@code wake_at = 'epoch'}, which {@link DueQuery} skips. It is
  * <i>released</i>, and so becomes an ordinary due row, when its time has come, and when this process polls its range
  * for the first time after taking it over. Older versions simply find it due. The memory needed is limited by the
- * number of actors that are written within the few seconds of a hold.
+ * number of actors that are written within a minute, the longest time for which a hold is extended.
  */
-public final class HeldWakeTimes {
+public final class HeldWakeTimes implements WakeHolds {
     /** The condition for the rows that have an ordinary wake time. */
     static final String IS_NOT_HELD = "wake_at > timestamptz 'epoch'";
 
     private static final String IS_HELD = "wake_at = timestamptz 'epoch'";
-    private static final String RELEASE =
-            "UPDATE {actor} SET wake_at = wake_at + interval '1 millisecond' WHERE key = ANY (?) AND ";
+    /** The latest changes become due first, because an older one probably lacks only its bookkeeping. */
+    private static final String RELEASE = "UPDATE {actor} SET wake_at = wake_at + interval '1 millisecond'"
+            + " + greatest(now() - changed_at, interval '0') / 1000 WHERE key = ANY (?) AND ";
     /** Holds end up to this much too early, which limits how often all of them are visited. */
     private static final long SLACK_MILLIS = 1_000;
 
     private static final int MAX_KEYS_PER_UPDATE = 10_000;
 
-    private final Map<String, Hold> holds = new HashMap<>();
+    private final Map<String, Hold> holds = new ConcurrentHashMap<>();
     /** The ranges in which every held row is in {@link #holds}. */
     private final Set<Integer> known = new HashSet<>();
 
@@ -64,6 +66,14 @@ public final class HeldWakeTimes {
                 earliestMillis = Math.min(earliestMillis, untilMillis);
             }
         }
+    }
+
+    /** If this races with the release of the row, the actor is merely woken in vain. */
+    @Override
+    public boolean extend(String key, long untilMillis) {
+        var extended = holds.computeIfPresent(
+                key, (any, hold) -> new Hold(hold.range(), Math.max(hold.untilMillis(), untilMillis)));
+        return extended != null;
     }
 
     /** Removes the holds that have been overwritten. */

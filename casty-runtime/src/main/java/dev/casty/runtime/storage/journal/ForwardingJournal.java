@@ -15,6 +15,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.WakeHolds;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.telemetry.Figure;
@@ -149,6 +150,11 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
     @Override
     public @Nullable Tenure tenure() {
         return ReadModels.tenureOf(delegate);
+    }
+
+    @Override
+    public @Nullable WakeHolds wakeHolds() {
+        return ReadModels.wakeHoldsOf(delegate);
     }
 
     @Override

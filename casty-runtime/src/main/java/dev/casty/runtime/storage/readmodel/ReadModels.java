@@ -28,6 +28,11 @@ public interface ReadModels {
         return null;
     }
 
+    /** Returns null if only a write can move a wake time. */
+    default @Nullable WakeHolds wakeHolds() {
+        return null;
+    }
+
     /** Returns the conditions that slow the journal down without stopping it. Doesn't block. */
     default List<Health.Reason> warnings() {
         return List.of();
@@ -56,6 +61,10 @@ public interface ReadModels {
 
     static @Nullable Tenure tenureOf(@Nullable OpenJournal journal) {
         return journal instanceof ReadModels models ? models.tenure() : null;
+    }
+
+    static @Nullable WakeHolds wakeHoldsOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.wakeHolds() : null;
     }
 
     static List<Health.Reason> warningsOf(@Nullable OpenJournal journal) {
