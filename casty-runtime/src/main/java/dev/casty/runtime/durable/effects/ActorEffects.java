@@ -143,6 +143,11 @@ public final class ActorEffects {
         return sender != null && activation.test(sender::closeBeforePassivation);
     }
 
+    /** See {@link OutboxSender#closeDeferred}. */
+    public boolean closeDeferred(Runnable then) {
+        return sender != null && activation.test(() -> sender().closeDeferred(then));
+    }
+
     /** Called when a journal entry has been appended, before the effects that wait for it are queued. */
     public void entryAppended() {
         if (activation.isCurrent()) {
@@ -257,6 +262,9 @@ public final class ActorEffects {
     public Erasure eraseAtEnd() {
         var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
         activation.turn.eraseAtEnd(erasure);
+        if (sender != null && activation.bookkeeping.isPatient()) {
+            sender.closeDeferredSoon();
+        }
         return erasure;
     }
 

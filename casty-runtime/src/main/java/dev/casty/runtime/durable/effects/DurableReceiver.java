@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.DeferredSequences;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeduplicationTable;
 import java.util.Objects;
@@ -21,12 +22,14 @@ final class DurableReceiver {
     private final Activation activation;
     private final DeduplicationTable marks;
     private final StashedEffects stashed;
+    private final DeferredSequences deferred;
     private final ActivationTimer expiry;
 
     DurableReceiver(Activation activation, StashedEffects stashed) {
         this.activation = activation;
         this.stashed = stashed;
         marks = activation.parts.marks();
+        deferred = activation.system.deferredSequences;
         expiry = ActivationTimer.approximate(activation, this::removeExpiredMarks);
     }
 
@@ -52,6 +55,9 @@ final class DurableReceiver {
             activation.whenDurable(HeldReply.failure(
                     delivered, OutcomeCodec.missing(activation.path + ", and deliverToExisting doesn't create it")));
         } else {
+            if (deferred.contains(delivered.sequence()) && !activation.bookkeeping.isInRegularUse()) {
+                deferred.remove(delivered.sequence()); // a late closing might have to reactivate this actor
+            }
             return new Incoming(delivered);
         }
         return null;
@@ -69,7 +75,7 @@ final class DurableReceiver {
             activation.whenDurable(request.replyEffect(null));
             return;
         }
-        activation.bookkeeping.replyWhenDurable(request.replyEffect(null));
+        activation.bookkeeping.replyWhenDurable(request.replyEffect(null), deferred.contains(position.sequence()));
         if (!position.mayWait()) {
             activation.bookkeeping.flush();
         }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,10 @@ public final class DeduplicationTable implements StatePart {
     public long last(long sequence) {
         var mark = find(sequence);
         return mark == null ? 0 : mark.last;
+    }
+
+    public void forEachSequence(Consumer<Long> action) {
+        marks.keySet().forEach(action);
     }
 
     /** Records that a delivery is accepted. */

@@ -10,7 +10,9 @@ import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
+import dev.casty.runtime.storage.readmodel.WakeHolds;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,9 @@ final class RecordingJournal implements Journal {
 
     /** By default there are no snapshots, so that each entry is a change. */
     int snapshotThresholdBytes = Integer.MAX_VALUE;
+
+    /** Whether wake times can be extended in memory, as on PostgreSQL. */
+    boolean extendsHolds;
 
     private final MemoryJournal memory = new MemoryJournal();
     private @Nullable OpenJournal opened;
@@ -47,11 +52,23 @@ final class RecordingJournal implements Journal {
     public OpenJournal open() {
         var open = memory.open();
         opened = open;
+        var holds = new HashMap<String, Long>();
         return new ForwardingJournal(open) {
             @Override
             public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
                 writes.add(new Write(key, kind, payload.length, WakeTime.of(payload)));
+                holds.remove(key);
                 open.append(key, sequence, kind, payload, receipt);
+            }
+
+            @Override
+            public @Nullable WakeHolds wakeHolds() {
+                return extendsHolds ? this::extend : null;
+            }
+
+            private boolean extend(String key, long untilMillis) {
+                holds.put(key, untilMillis);
+                return true;
             }
 
             @Override
@@ -68,8 +85,11 @@ final class RecordingJournal implements Journal {
             @Override
             public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
                 return open.due(nowMillis, againMillis, max).thenApply(due -> {
-                    woken.addAll(due.keys());
-                    return due;
+                    var keys = due.keys().stream()
+                            .filter(key -> holds.getOrDefault(key, 0L) <= nowMillis)
+                            .toList();
+                    woken.addAll(keys);
+                    return new Due(keys, due.nextMillis());
                 });
             }
         };

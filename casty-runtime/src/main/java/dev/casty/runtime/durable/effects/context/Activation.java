@@ -16,6 +16,8 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.WakeHolds;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -123,6 +125,11 @@ public final class Activation {
     /** Whether the actor passes on the messages of others, which must not stay in its journal entries for long. */
     public boolean isRelay() {
         return DeliveryBacklog.SelfLimiting.class.isAssignableFrom(type().actorClass());
+    }
+
+    /** Returns null unless the actor's lease can be extended without a write. */
+    public @Nullable WakeHolds wakeHolds() {
+        return ReadModels.wakeHoldsOf(persistence.journal());
     }
 
     public void count(Count count) {

@@ -13,35 +13,68 @@ import org.jspecify.annotations.Nullable;
  * written nothing else for a while, or if its activation ends. Confined to the actor's thread.
  *
  * <p>The delay counts from the last other entry, so the steps of a closing don't each wait for it again.
+ *
+ * <p>An actor that has changed again soon after becoming quiet is <i>patient</i>: the bookkeeping of its
+ * {@link DeferredSequences} waits for up to a minute.
  */
 public final class Bookkeeping {
     /** Less than a sender's lease, so that the journal doesn't report it as due meanwhile. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(8);
+    /** How long a patient actor waits for its next change. */
+    private static final long PATIENT_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** Lets a quiet actor write a burst of bookkeeping as one entry. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Activation activation;
     private final ActivationTimer timer;
     private @Nullable Batch waiting;
-    private @Nullable Runnable whenQuiet;
-    private long quietFromNanos;
+    private @Nullable Sender sender;
+    private long changedNanos;
+    private boolean isPatient;
     private boolean isFlushing;
+
+    /** The actor's outbox, as a source of bookkeeping. */
+    public interface Sender {
+        /** Extends the lease and returns true if all of the outbox's bookkeeping may go on waiting. */
+        boolean tryToWait();
+
+        /** May add more bookkeeping to the entry that a quiet actor is about to write. */
+        void becameQuiet();
+    }
 
     Bookkeeping(Activation activation) {
         this.activation = activation;
         timer = ActivationTimer.approximate(activation, this::flushIfQuiet);
-        quietFromNanos = activation.nanoTime();
+        changedNanos = activation.nanoTime() - PATIENT_NANOS;
     }
 
-    /** Sets the one task that may add more bookkeeping to the entry of a quiet actor. */
-    public void whenQuiet(Runnable task) {
-        whenQuiet = task;
+    public void setSender(Sender sender) {
+        this.sender = sender;
+    }
+
+    public boolean isPatient() {
+        return isPatient;
+    }
+
+    /** Whether the actor has changed within the last minute, and won't be passivated while bookkeeping waits. */
+    public boolean isInRegularUse() {
+        return nanosSinceChange() < PATIENT_NANOS
+                && activation.host.idleNanos() >= 2 * PATIENT_NANOS
+                && activation.persistence.exists();
+    }
+
+    private long nanosSinceChange() {
+        return activation.nanoTime() - changedNanos;
+    }
+
+    private void checkWhenQuiet() {
+        timer.setWithin(Math.max(BATCH_NANOS, QUIET_NANOS - nanosSinceChange()));
     }
 
     /** Ensures that the bookkeeping so far is written, even if the actor makes no further change. */
     public void writeLater() {
         if (!timer.isSet()) {
-            timer.setWithin(Math.max(BATCH_NANOS, quietFromNanos - activation.nanoTime()));
+            checkWhenQuiet();
         }
     }
 
@@ -51,8 +84,13 @@ public final class Bookkeeping {
     }
 
     /** Releases a reply once the bookkeeping so far is durable, or refuses it if that can't be written. */
-    public void replyWhenDurable(DeferredEffect reply) {
-        batch().replies.add(reply);
+    public void replyWhenDurable(DeferredEffect reply, boolean isDeferred) {
+        var batch = batch();
+        batch.replies.add(reply);
+        batch.isDeferred &= isDeferred;
+        if (isPatient && !isDeferred) {
+            checkWhenQuiet();
+        }
     }
 
     private Batch batch() {
@@ -66,7 +104,14 @@ public final class Bookkeeping {
     /** Called when an entry has been appended, which contains all bookkeeping so far. */
     public void entryAppended() {
         if (!isFlushing) {
-            quietFromNanos = activation.nanoTime() + QUIET_NANOS;
+            long now = activation.nanoTime();
+            if (now - changedNanos >= QUIET_NANOS) {
+                isPatient = isInRegularUse()
+                        && activation.wakeHolds() != null
+                        && !activation.isSaga()
+                        && !activation.isRelay();
+            }
+            changedNanos = now;
         }
         if (waiting != null && activation.persistence.effects().isHolding() && !hasUnwritten()) {
             activation.hold(waiting);
@@ -81,13 +126,23 @@ public final class Bookkeeping {
     }
 
     private void flushIfQuiet() {
-        if (quietFromNanos - activation.nanoTime() <= 0) {
-            if (whenQuiet != null) {
-                whenQuiet.run();
+        if (sender == null && waiting == null && !hasUnwritten()) {
+            return;
+        }
+        // Also before the actor is quiet, because only deliveries renew the lease.
+        boolean waits = isPatient && isInRegularUse() && (sender == null || sender.tryToWait());
+        if (nanosSinceChange() < QUIET_NANOS) {
+            checkWhenQuiet();
+        } else if (waits) {
+            timer.setWithin(Math.min(QUIET_NANOS, PATIENT_NANOS - nanosSinceChange()));
+            if (waiting != null && !waiting.isDeferred) {
+                flush();
+            }
+        } else {
+            if (sender != null) {
+                sender.becameQuiet();
             }
             flush();
-        } else if (whenQuiet != null || waiting != null || hasUnwritten()) {
-            writeLater();
         }
     }
 
@@ -128,6 +183,7 @@ public final class Bookkeeping {
     private final class Batch implements DeferredEffect {
         final List<DeferredEffect> replies = new ArrayList<>();
         final List<Runnable> tasks = new ArrayList<>();
+        boolean isDeferred = true;
 
         @Override
         public void release() {

@@ -34,6 +34,9 @@ public interface EffectHost {
 
     ActorPlan plan();
 
+    /** Returns the idle time after which the actor is passivated, or {@link Long#MAX_VALUE}. */
+    long idleNanos();
+
     /** Returns null if the actor has no instance now. */
     @Nullable
     Object instance();

@@ -59,6 +59,7 @@ public final class SystemEffects {
                     + " they do not run until the application calls startBackgroundWork()";
 
     public final LoadShedder shedder;
+    public final DeferredSequences deferredSequences = new DeferredSequences();
     public final PendingRequests pendingRequests =
             new PendingRequests(Runtime.getRuntime().maxMemory() / 4);
 
@@ -111,7 +112,7 @@ public final class SystemEffects {
         return platform.clock();
     }
 
-    Scheduler scheduler() {
+    public Scheduler scheduler() {
         return platform.scheduler();
     }
 

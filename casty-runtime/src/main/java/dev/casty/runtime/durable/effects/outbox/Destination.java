@@ -102,10 +102,14 @@ final class Destination {
      * The latter can happen to replicas and to the journals of two processes, but not within one journal.
      */
     boolean mayHaveCopies(Activation sender) {
-        boolean isInProcess = (receiver instanceof HostedActor || receiver instanceof HostedPath)
+        return unconfirmedAttempts > 0 || sender.generation() < 0 && !isInProcess(sender);
+    }
+
+    /** Whether both actors are in this process, and neither can move. */
+    boolean isInProcess(Activation sender) {
+        return (receiver instanceof HostedActor || receiver instanceof HostedPath)
                 && receiver.path().startsWith("/")
                 && sender.path.startsWith("/");
-        return unconfirmedAttempts > 0 || sender.generation() < 0 && !isInProcess;
     }
 
     /** Whether nothing is pending, and no delivery has been added for the given time. */

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.effects.context.Bookkeeping;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeliverySequence;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * confirm after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see
  * an old delivery again after a newer one.
  */
-public final class OutboxSender {
+public final class OutboxSender implements Bookkeeping.Sender {
     private static final long MAX_DECODED_BYTES = 1 << 20;
 
     final Activation activation;
@@ -45,6 +46,7 @@ public final class OutboxSender {
     private final DeliveryRetries retries;
     private final SequenceCloser closer;
     private final SequenceSweeper sweeper;
+    private final ClosingDeferral deferral;
     private final Runnable endActivation;
 
     private @Nullable BacklogLedger backlog;
@@ -68,8 +70,9 @@ public final class OutboxSender {
         closer = new SequenceCloser(activation);
         throttle = new MailboxThrottle(activation, replies::areQueued);
         sweeper = new SequenceSweeper(activation, destinations, closer, retries);
+        deferral = new ClosingDeferral(activation, this::closeDeferredSoon);
         recovered = OutboxRecovery.run(activation, destinations);
-        activation.bookkeeping.whenQuiet(this::becameQuiet);
+        activation.bookkeeping.setSender(this);
     }
 
     public int pending() {
@@ -173,6 +176,7 @@ public final class OutboxSender {
         destination.lastUsedNanos = activation.nanoTime();
         destination.uses++;
         closer.deliveryAdded(destination.lastUsedNanos);
+        deferral.deliveryAdded(destination, delivery.entry);
         delivery.entry.addedAt(activation.wallMillis());
         outbox.renewLease(delivery.entry.addedMillis());
         sweeper.schedule();
@@ -267,6 +271,9 @@ public final class OutboxSender {
         }
         if (outcome instanceof AttemptOutcome.Handled) {
             destination.unconfirmedAttempts--;
+        } else {
+            // The receiver will keep its mark for a time that only begins with the closing.
+            activation.system.deferredSequences.remove(delivery.entry.sequence().id());
         }
         var result = delivery.entry.message().isCall() ? calls().attemptEnded(attempt, outcome) : outcome;
         var reply = result instanceof AttemptOutcome.Handled handled ? handled.reply() : null;
@@ -503,8 +510,31 @@ public final class OutboxSender {
 
     // ---- housekeeping
 
-    /** The actor is about to write its bookkeeping anyway, and has added no delivery for a while. */
-    private void becameQuiet() {
+    @Override
+    public boolean tryToWait() {
+        return deferral.tryToWait();
+    }
+
+    /** Closes the deferred sequences, and then runs a task on any thread. Returns false instead if there are none. */
+    public boolean closeDeferred(Runnable then) {
+        if (!deferral.end() || !recovered.isEmpty()) {
+            return false;
+        }
+        sweeper.closeNow();
+        closer.whenIdle(then);
+        return true;
+    }
+
+    /** Closes the deferred sequences between two messages. Thread-safe. */
+    public void closeDeferredSoon() {
+        activation.runInTurn(() -> closeDeferred(() -> {}));
+    }
+
+    @Override
+    public void becameQuiet() {
+        if (deferral.end()) {
+            closer.hurry(); // their receivers may be waiting too
+        }
         closer.forgetLast();
         if (recovered.isEmpty() && sweeper.canClose()) {
             sweeper.closeLazily();
@@ -523,6 +553,7 @@ public final class OutboxSender {
 
     /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
     public void close(boolean isMoving) {
+        deferral.end();
         closer.forgetLast();
         if (isMoving && parkedRetries() > 0) {
             interruptParking();

@@ -14,6 +14,7 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,14 @@ final class SequenceCloser {
     /** A sender is busy while it adds deliveries at shorter intervals. */
     private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(7);
 
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Activation activation;
     private final Set<Closing> inProgress = new LinkedHashSet<>();
     /** The number of closings that don't wait for the next entry of either side. */
     private int urgent;
+
+    private @Nullable Runnable onIdle;
 
     private boolean passivatesWhenDone;
     private boolean hasDelivered;
@@ -51,6 +56,14 @@ final class SequenceCloser {
     /** Whether every closing in progress can still be {@linkplain #hurry hurried}. */
     boolean isIdle() {
         return urgent == 0;
+    }
+
+    /** Runs a task once, on any thread, when the urgent closings have ended or a receiver has held them up for too long. */
+    void whenIdle(Runnable task) {
+        var idle = new CompletableFuture<Boolean>();
+        var unused = idle.thenRun(task);
+        onIdle = () -> idle.complete(true);
+        activation.system.scheduler().schedule(isIdle() ? 0 : MAX_WAIT_NANOS, onIdle);
     }
 
     boolean isEmpty() {
@@ -210,6 +223,10 @@ final class SequenceCloser {
             forget(sequence, isUrgent);
             inProgress.remove(this);
             urgent -= isUrgent ? 1 : 0;
+            if (isIdle() && onIdle != null) {
+                onIdle.run();
+                onIdle = null;
+            }
             if (inProgress.isEmpty() && passivatesWhenDone) {
                 passivatesWhenDone = false;
                 activation.bookkeeping.writeLater();
