@@ -186,6 +186,9 @@ final class CellEffects implements EffectHost {
         if (cold.effects != null) {
             cold.effects.deleted();
         }
+        if (parts != null && parts.hasMarks()) {
+            parts.marks().forEachSequence(cell.environment().effects().deferredSequences::closeNow);
+        }
         close(cell, false);
         if (cell.parent() != null) {
             Children.of(StoredSpecs.rootOf(cell)).setPendingWork(cell.path(), false);
@@ -270,6 +273,12 @@ final class CellEffects implements EffectHost {
     @Override
     public ActorPlan plan() {
         return cell.plan();
+    }
+
+    @Override
+    public long idleNanos() {
+        var passivation = cell.cold().passivation;
+        return passivation == null ? Long.MAX_VALUE : passivation.idleNanos();
     }
 
     @Override

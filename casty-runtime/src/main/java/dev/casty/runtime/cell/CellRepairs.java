@@ -71,7 +71,7 @@ public final class CellRepairs {
      * the reason for its failure.
      */
     public static CompletableFuture<String> rewrite(Cell cell, boolean erases) {
-        return inTurn(cell::runWithLease, result -> {
+        return inTurn(afterBookkeeping(cell), result -> {
             var persistence = loaded(cell);
             if (persistence == null
                     || !cell.isRunning()
@@ -160,7 +160,7 @@ public final class CellRepairs {
 
     /** Begins a passivation. The result is the reason for a refusal, or an empty string. */
     public static CompletableFuture<String> passivate(Cell cell) {
-        return inTurn(cell::runWithLease, result -> {
+        return inTurn(afterBookkeeping(cell), result -> {
             if (cell.cold().passivation == null) {
                 result.complete("it is neither keyed nor spawned with passivateAfter");
                 return;
@@ -170,6 +170,16 @@ public final class CellRepairs {
                     cell.is(CellState.PASSIVATING)
                             ? ""
                             : "it is not idle: it has messages, children, timers, watches or unfinished effects");
+        });
+    }
+
+    /** Runs tasks that would otherwise report deferred bookkeeping as unfinished effects. */
+    private static Executor afterBookkeeping(Cell cell) {
+        return task -> cell.runWithLease(() -> {
+            var effects = cell.cold().effects;
+            if (effects == null || !effects.closeDeferred(() -> cell.runWithLease(task))) {
+                task.run();
+            }
         });
     }
 
