@@ -360,7 +360,7 @@ public final class ActorEffects {
 
     /** Whether an effect is pending or failing, other than a scheduled reminder. Other threads get an estimate. */
     public boolean hasUnfinished() {
-        return !activation.failures.isEmpty() || activation.parts.hasMessages();
+        return hasFailures() || activation.parts.hasMessages();
     }
 
     public void commit(DeferredEffect then) {
@@ -385,10 +385,9 @@ public final class ActorEffects {
     /** Notifies the index of effects that an activation with something to list begins or ends. */
     private void notifyIndex() {
         var changed = activation.system.changedActors();
+        var parts = activation.parts;
         if (changed.isEnabled()
-                && (hasUnfinished()
-                        || activation.parts.hasOutbox()
-                                && activation.parts.outbox().hasDeadLetters())) {
+                && (hasUnfinished() || parts.hasOutbox() && parts.outbox().hasDeadLetters())) {
             changed.add(activation.path);
         }
     }
@@ -477,9 +476,8 @@ public final class ActorEffects {
             activation.run(() -> sender().calls().beforePassivation());
         }
         if (parkedRetries() > 0) {
-            var system = activation.system;
-            system.wakeControl().observeClock();
-            system.clockWatch().add(activation.path, activation.wallMillis(), activation.host.reactivation());
+            activation.system.wakeControl().observeClock();
+            activation.wakeIfClockFallsBelow(activation.wallMillis());
         }
     }
 
@@ -514,10 +512,9 @@ public final class ActorEffects {
 
     private OutboxSender sender() {
         if (sender == null) {
-            sender = new OutboxSender(
-                    activation,
-                    stashed,
-                    () -> close(activation.persistence.ownership().lost() != null));
+            Runnable endActivation =
+                    () -> close(activation.persistence.ownership().lost() != null);
+            sender = new OutboxSender(activation, stashed, endActivation);
         }
         return sender;
     }

@@ -29,15 +29,13 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
                 MessageCodecs.numberOfStored(activation.type(), known.message().type());
         return switch (reply.state()) {
             case DONE -> new Answer(reply.reply(codecs, number, surroundings), null);
-            case REFUSED ->
-                known.isCall()
-                        ? new Answer(
-                                new RequestStatus(
-                                        RequestStatus.Kind.REFUSED,
-                                        reply.reason(),
-                                        reply.knownException(codecs, surroundings)),
-                                null)
-                        : new Answer(null, reply.exception(codecs, surroundings));
+            case REFUSED -> {
+                if (!known.isCall()) {
+                    yield new Answer(null, reply.exception(codecs, surroundings));
+                }
+                var exception = reply.knownException(codecs, surroundings);
+                yield new Answer(new RequestStatus(RequestStatus.Kind.REFUSED, reply.reason(), exception), null);
+            }
             case PENDING, NO_REPLY -> new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, reply.reason()), null);
         };
     }

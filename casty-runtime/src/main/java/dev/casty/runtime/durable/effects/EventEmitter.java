@@ -56,9 +56,7 @@ public final class EventEmitter {
         activation.count(Count.EMITTED_EVENTS);
         if (activation.system.eventWatches().end(activation.path)) {
             log.backlog().keepAfter(log.window().end());
-            if (!backlogTrim.isSet()) {
-                backlogTrim.setWithin(BACKLOG_NANOS);
-            }
+            backlogTrim.setWithin(BACKLOG_NANOS);
         }
     }
 

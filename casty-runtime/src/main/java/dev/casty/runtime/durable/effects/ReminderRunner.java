@@ -159,12 +159,8 @@ final class ReminderRunner {
 
     /** Arranges to reactivate the actor if the clock turns out to have been ahead before it was passivated. */
     void onPassivation() {
-        reminders
-                .ticking()
-                .mapToLong(ReminderRunner::earliestClockMillis)
-                .max()
-                .ifPresent(millis ->
-                        activation.system.clockWatch().add(activation.path, millis, activation.host.reactivation()));
+        var limits = reminders.ticking().mapToLong(ReminderRunner::earliestClockMillis);
+        limits.max().ifPresent(activation::wakeIfClockFallsBelow);
     }
 
     /**
@@ -233,7 +229,7 @@ final class ReminderRunner {
             var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + reminder.name() + "'", cause);
             activation.system.events().publish(event, activation.type().actorClass());
             activation.inbox.remove(reminder);
-            count(cause, RetryPolicy.REMINDER, false);
+            activation.inbox.failed(this, cause, RetryPolicy.REMINDER, false);
             timer.setWithin(0);
         }
 
@@ -275,7 +271,7 @@ final class ReminderRunner {
         protected void failed(Throwable cause, boolean isRefusal) {
             var terms = reminder.message().terms();
             var settings = terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type());
-            count(cause, RetryPolicy.REMINDER.with(settings), isFinal(cause, isRefusal));
+            activation.inbox.failed(this, cause, RetryPolicy.REMINDER.with(settings), isFinal(cause, isRefusal));
         }
 
         /** A tick is reported but not kept, since a series that always fails would fill the state. */

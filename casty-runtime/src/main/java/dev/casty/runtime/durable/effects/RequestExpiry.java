@@ -172,8 +172,7 @@ final class RequestExpiry {
 
     void removeExpired() {
         boolean hasExpired = table.removeExpired(clock.earliestMillis());
-        boolean isStale =
-                table.hasStaleReplies() && table.staleSinceMillis() + graceMillis() <= activation.wallMillis();
+        boolean isStale = table.staleUntilMillis(graceMillis()) <= activation.wallMillis();
         if (isStale) {
             activation.turn.snapshotAtEnd();
         }
@@ -184,9 +183,7 @@ final class RequestExpiry {
     }
 
     void schedule() {
-        long next = Math.min(
-                table.nextExpiryMillis(),
-                table.hasStaleReplies() ? table.staleSinceMillis() + graceMillis() : WakeTime.NEVER);
+        long next = Math.min(table.nextExpiryMillis(), table.staleUntilMillis(graceMillis()));
         if (next != WakeTime.NEVER) {
             long nanos = TimeUnit.MILLISECONDS.toNanos(next - activation.wallMillis());
             timer.setWithin(Math.clamp(nanos, MIN_DELAY_NANOS, TimeUnit.HOURS.toNanos(1)));

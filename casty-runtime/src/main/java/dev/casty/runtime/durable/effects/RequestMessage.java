@@ -107,12 +107,12 @@ public final class RequestMessage extends ReceivedEffect {
     /** Sets the reply, unless there already is one. */
     @Override
     public void replyWith(Receiver actor, @Nullable Object reply) {
-        answer(new Answer(reply, null));
+        answer = answer == null ? new Answer(reply, null) : answer;
     }
 
     @Override
     public void refuseWith(Receiver actor, Throwable cause) {
-        answer(new Answer(null, cause));
+        answer = answer == null ? new Answer(null, cause) : answer;
     }
 
     /** Returns the cause with which the handler has refused the request, or null. */
@@ -129,10 +129,6 @@ public final class RequestMessage extends ReceivedEffect {
     public void rolledBack() {
         stamp = 0;
         answer = null;
-    }
-
-    private void answer(Answer given) {
-        answer = answer == null ? given : answer;
     }
 
     @Override

@@ -122,12 +122,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         return waitingBytes;
     }
 
-    /** Returns when the promised calls that have a deadline next need the actor, or {@link WakeTime#NEVER}. */
-    public long checkMillis() {
-        return promisedWithDeadline == 0 ? WakeTime.NEVER : checkMillis;
-    }
-
-    /** Sets the {@link #checkMillis}. It is written with the next entry, which needs an element to exist. */
+    /** Sets the {@link #wakeMillis}. It is written with the next entry, which needs an element to exist. */
     public void checkAt(long millis) {
         checkMillis = millis;
         note("", null);
@@ -211,9 +206,9 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
                 StoredReply.read(in));
     }
 
-    /** {@link StateParts#wakeMillis} accounts for the active calls. */
+    /** Returns when the promised calls with a deadline next need the actor. {@link StateParts#wakeMillis} adds the active ones. */
     @Override
     public long wakeMillis() {
-        return checkMillis();
+        return promisedWithDeadline == 0 ? WakeTime.NEVER : checkMillis;
     }
 }

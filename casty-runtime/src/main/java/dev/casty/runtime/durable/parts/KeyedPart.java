@@ -40,7 +40,7 @@ abstract class KeyedPart<V> implements StatePart {
     abstract V read(String key, Unpacker in);
 
     /** Called after every change to a key, including a rollback. */
-    void replaced(@Nullable V previous, @Nullable V current) {}
+    abstract void replaced(@Nullable V previous, @Nullable V current);
 
     /** Called when a rollback has put a removed value back as the oldest one. */
     void restored(V value) {}
@@ -148,13 +148,8 @@ abstract class KeyedPart<V> implements StatePart {
         return encoder.encodeAll(values.entrySet(), (each, out) -> writeElement(each.getKey(), each.getValue(), out));
     }
 
-    private byte[] encode(Set<String> keys, StateEncoder encoder) {
-        return encoder.encode(out -> {
-            out.packArrayHeader(keys.size());
-            for (var key : keys) {
-                writeElement(key, values.get(key), out);
-            }
-        });
+    private byte @Nullable [] encode(Set<String> keys, StateEncoder encoder) {
+        return encoder.encodeAll(keys, (key, out) -> writeElement(key, values.get(key), out));
     }
 
     private void writeElement(String key, @Nullable V value, Packer out) {

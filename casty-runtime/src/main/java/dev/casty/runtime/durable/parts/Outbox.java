@@ -43,7 +43,7 @@ public final class Outbox implements StatePart {
     private final List<Edit> edits = new ArrayList<>();
     private boolean isUrgent;
     private boolean needsNewestMarker;
-    private @Nullable Consumer<DeliverySequence> watcher;
+    private Consumer<DeliverySequence> watcher = any -> {};
     private List<StoredRetry> retries = List.of();
 
     /** One element of the running handler's change, and its inverse. */
@@ -320,9 +320,7 @@ public final class Outbox implements StatePart {
         sequence.countedPending = size;
         sequence.countedBytes = sequence.pendingBytes;
         sequence.isCountedUnfinished = isUnfinished;
-        if (watcher != null) {
-            watcher.accept(sequence);
-        }
+        watcher.accept(sequence);
     }
 
     // ---- an operator's repairs, which are outcomes too
@@ -425,15 +423,9 @@ public final class Outbox implements StatePart {
                 ? null
                 : encoder.encode(out -> {
                     out.packArrayHeader(count);
-                    for (var each : outcomes) {
-                        each.accept(out);
-                    }
-                    for (var each : progressed) {
-                        OutboxFormat.writeConfirmed(each, each.unwrittenProgress, out);
-                    }
-                    for (var each : edits) {
-                        each.element().accept(out);
-                    }
+                    outcomes.forEach(each -> each.accept(out));
+                    progressed.forEach(each -> OutboxFormat.writeConfirmed(each, each.unwrittenProgress, out));
+                    edits.forEach(each -> each.element().accept(out));
                 });
     }
 
@@ -444,9 +436,7 @@ public final class Outbox implements StatePart {
 
     @Override
     public void accept() {
-        for (var each : progressed) {
-            each.hasUnwrittenProgress = false;
-        }
+        progressed.forEach(each -> each.hasUnwrittenProgress = false);
         progressed.clear();
         outcomes.clear();
         edits.clear();
@@ -468,9 +458,7 @@ public final class Outbox implements StatePart {
     public byte @Nullable [] snapshot(StateEncoder encoder) {
         needsNewestMarker = needsNewestMarker && sequences.values().stream().anyMatch(DeliverySequence::needsTerms);
         var elements = new ArrayList<Consumer<Packer>>();
-        for (var each : sequences.values()) {
-            OutboxFormat.addElements(each, elements);
-        }
+        sequences.values().forEach(each -> OutboxFormat.addElements(each, elements));
         if (!retries.isEmpty()) {
             elements.add(out -> OutboxFormat.writeRetries(retries, out));
         }

@@ -103,8 +103,7 @@ public final class OutboxEntry {
     }
 
     void write(Packer out) {
-        out.packArrayHeader(isResent() ? OutboxFormat.RESENT : OutboxFormat.MESSAGE);
-        out.packLong(sequence.id());
+        OutboxFormat.begin(isResent() ? OutboxFormat.RESENT : OutboxFormat.MESSAGE, sequence.id(), out);
         out.packLong(number);
         writeHeader(out);
         out.packBinary(message.bytesWithTerms());

@@ -32,6 +32,11 @@ public final class OutboxFormat {
 
     private OutboxFormat() {}
 
+    static void begin(int kind, long sequence, Packer out) {
+        out.packArrayHeader(kind);
+        out.packLong(sequence);
+    }
+
     /** Writes the element that resends a dead letter. It is the same for every replica, however stale. */
     public static void writeResend(OutboxEntry deadLetter, Packer out) {
         new OutboxEntry(deadLetter.sequence(), NEXT_NUMBER, deadLetter.firstNumber(), deadLetter.message()).write(out);
@@ -44,15 +49,13 @@ public final class OutboxFormat {
 
     static void writeOpened(DeliverySequence sequence, Packer out) {
         var storedSpec = sequence.storedSpec();
-        out.packArrayHeader(OPENED);
-        out.packLong(sequence.id());
+        begin(OPENED, sequence.id(), out);
         out.packBinary(sequence.receiver());
         out.packBinary(storedSpec == null ? new byte[0] : storedSpec);
     }
 
     static void writeConfirmed(DeliverySequence sequence, long upTo, Packer out) {
-        out.packArrayHeader(CONFIRMED);
-        out.packLong(sequence.id());
+        begin(CONFIRMED, sequence.id(), out);
         out.packLong(upTo);
     }
 
@@ -61,16 +64,14 @@ public final class OutboxFormat {
     }
 
     private static void writeDeadLetter(OutboxEntry entry, String reason, boolean isKept, Packer out) {
-        out.packArrayHeader(DEAD_LETTER);
-        out.packLong(entry.sequence().id());
+        begin(DEAD_LETTER, entry.sequence().id(), out);
         out.packLong(entry.number());
         out.packString(reason);
         out.packBoolean(isKept);
     }
 
     static void writeParked(OutboxEntry entry, QueueTicket ticket, Packer out) {
-        out.packArrayHeader(PARKED);
-        out.packLong(NO_SEQUENCE);
+        begin(PARKED, NO_SEQUENCE, out);
         out.packLong(entry.sequence().id());
         out.packLong(entry.number());
         out.packLong(ticket.issuer());
@@ -91,8 +92,7 @@ public final class OutboxFormat {
 
     /** Writes the element that replaces all stored retries. */
     static void writeRetries(List<StoredRetry> retries, Packer out) {
-        out.packArrayHeader(RETRIES);
-        out.packLong(NO_SEQUENCE);
+        begin(RETRIES, NO_SEQUENCE, out);
         out.packArrayHeader(retries.size());
         retries.forEach(each -> each.write(out));
     }
@@ -111,8 +111,7 @@ public final class OutboxFormat {
     }
 
     static void writeClosed(DeliverySequence sequence, Packer out) {
-        out.packArrayHeader(CLOSED);
-        out.packLong(sequence.id());
+        begin(CLOSED, sequence.id(), out);
     }
 
     /** Adds the elements from which a sequence can be rebuilt. */

@@ -83,13 +83,13 @@ public record PendingErasure(StateParts parts) {
     }
 
     private List<StoredMessage> keptDeadLetters() {
-        return (parts.hasOutbox() ? parts.outbox().sequences() : List.<DeliverySequence>of())
-                .stream()
-                        .flatMap(each -> each.deadLetters().stream())
-                        .filter(each -> DeadLetterNote.parse(each.note()).isErased())
-                        .map(each -> each.entry().message())
-                        .filter(each -> each.bytes().length > 1 && !Signatures.isErased(each.signature()))
-                        .toList();
+        var sequences = parts.hasOutbox() ? parts.outbox().sequences() : List.<DeliverySequence>of();
+        return sequences.stream()
+                .flatMap(each -> each.deadLetters().stream())
+                .filter(each -> DeadLetterNote.parse(each.note()).isErased())
+                .map(each -> each.entry().message())
+                .filter(each -> each.bytes().length > 1 && !Signatures.isErased(each.signature()))
+                .toList();
     }
 
     private Set<Integer> pending() {

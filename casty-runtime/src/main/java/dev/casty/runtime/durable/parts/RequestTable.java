@@ -299,13 +299,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         return since == WakeTime.NEVER || graceMillis == WakeTime.NEVER ? WakeTime.NEVER : since + graceMillis;
     }
 
-    /** Whether an entry since the last snapshot has a reply that is no longer needed. */
-    public boolean hasStaleReplies() {
-        return staleSinceMillis != WakeTime.NEVER;
-    }
-
-    public long staleSinceMillis() {
-        return staleSinceMillis;
+    /** Returns when the removed replies in entries since the last snapshot have outlived a grace, or {@link WakeTime#NEVER}. */
+    public long staleUntilMillis(long grace) {
+        return staleSinceMillis == WakeTime.NEVER ? WakeTime.NEVER : staleSinceMillis + grace;
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class Activation {
     public final Turn turn;
     public final Persistence persistence;
     public final SystemEffects system;
+    public final ReceiverLocator receivers;
     public final StateParts parts;
     public final FailureTracker failures;
     public final Bookkeeping bookkeeping;
@@ -80,6 +82,7 @@ public final class Activation {
         this.host = host;
         this.turn = turn;
         this.system = system;
+        receivers = host.receivers();
         persistence = turn.persistence();
         parts = persistence.state().parts();
         path = host.self().path();
@@ -88,7 +91,7 @@ public final class Activation {
         bookkeeping = new Bookkeeping(this);
         inbox = new Inbox(this);
         var retries = parts.retries();
-        if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId()) {
+        if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId) {
             resumedReminders = parts.reminders().all().map(Reminder::name).collect(Collectors.toSet());
         }
         failures = new FailureTracker(path, type().actorClass(), system, retries);
@@ -108,6 +111,11 @@ public final class Activation {
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */
     public long wakeForRetry(long waitNanos) {
         return wallMillis() + Math.max(TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1, MIN_RETRY_MILLIS);
+    }
+
+    /** Has the actor reactivated after its passivation if the wall clock is set back to before a time. */
+    public void wakeIfClockFallsBelow(long millis) {
+        system.clockWatch.add(path, millis, host.reactivation());
     }
 
     public ActorType<?, ?> type() {
@@ -218,6 +226,11 @@ public final class Activation {
             return; // a turn would reactivate a keyed actor that has stopped
         }
         host.runInTurn(false, () -> run(task));
+    }
+
+    /** Returns a callback for any thread that {@linkplain #runInTurn runs} a task with its argument. */
+    public <T> Consumer<T> inTurn(Consumer<T> task) {
+        return value -> runInTurn(() -> task.accept(value));
     }
 
     private void commit() {
@@ -339,11 +352,8 @@ public final class Activation {
 
     /** Decides the terms of an effect that this actor handles itself: a reply, a reminder or a stashed message. */
     public DeliveryTerms ownTerms(DeliveryTerms.Kind kind, Object message) {
-        return new DeliveryTerms(kind, ownAttempts(), RetryPolicy.settingsOf(message, type()), 0);
-    }
-
-    int ownAttempts() {
-        return RetryPolicy.defaultAttempts(host.plan().supervision(), type());
+        int attempts = RetryPolicy.defaultAttempts(host.plan().supervision(), type());
+        return new DeliveryTerms(kind, attempts, RetryPolicy.settingsOf(message, type()), 0);
     }
 
     /**

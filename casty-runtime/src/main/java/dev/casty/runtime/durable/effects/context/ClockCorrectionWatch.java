@@ -8,7 +8,7 @@ import java.util.SequencedMap;
  * Remembers recently passivated actors that have a repeating reminder, and reactivates them if the wall clock is set
  * back. Their stored wake time is then too late, and only the actors themselves can correct it. Thread-safe.
  */
-public final class ClockCorrectionWatch {
+final class ClockCorrectionWatch {
     private static final int MAX_ACTORS = 10_000;
 
     private final SequencedMap<String, Watched> actors = new LinkedHashMap<>();
@@ -16,7 +16,7 @@ public final class ClockCorrectionWatch {
     private record Watched(long earliestClockMillis, Runnable reactivation) {}
 
     /** Registers an actor for reactivation if the clock is set back to before the given time. */
-    public synchronized void add(String path, long earliestClockMillis, Runnable reactivation) {
+    synchronized void add(String path, long earliestClockMillis, Runnable reactivation) {
         actors.putLast(path, new Watched(earliestClockMillis, reactivation));
         if (actors.size() > MAX_ACTORS) {
             actors.pollFirstEntry();

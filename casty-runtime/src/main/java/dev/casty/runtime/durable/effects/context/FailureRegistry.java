@@ -62,8 +62,8 @@ final class FailureRegistry {
 
     /** Keeps the failures of an activation that has ended for its successor, until a time. */
     void retain(FailureTracker failures, long bytes, long expiryNanos) {
-        take(failures.path());
-        retained.put(failures.path(), new Retained(failures, bytes, expiryNanos));
+        take(failures.path);
+        retained.put(failures.path, new Retained(failures, bytes, expiryNanos));
         evictedBytes.addAndGet(bytes);
         scheduleCheck();
     }
@@ -117,7 +117,7 @@ final class FailureRegistry {
         for (var actor : snapshot()) {
             for (var each : actor.all()) {
                 var effect = describe(actor, each, now);
-                log.add(actor.actorClass(), effect);
+                log.add(actor.actorClass, effect);
                 if (now - each.attempts().sinceNanos() >= reportAge(each.reports())) {
                     actor.reported(each.subject().key());
                     events.publishStuck(effect);
@@ -139,7 +139,7 @@ final class FailureRegistry {
 
     private static StuckEffect describe(FailureTracker actor, Failing effect, long now) {
         return new StuckEffect(
-                actor.path(),
+                actor.path,
                 effect.subject().receiver(),
                 effect.subject().message(),
                 effect.attempts().total(),

@@ -33,8 +33,9 @@ public final class FailureTracker {
     /** How late the wake-up of an evicted actor may be. After that, it has presumably moved to another node. */
     private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private final String path;
-    private final Class<?> actorClass;
+    final String path;
+    final Class<?> actorClass;
+
     private final SystemEffects system;
     private final Map<String, Failing> failing = new LinkedHashMap<>();
     /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
@@ -70,14 +71,14 @@ public final class FailureTracker {
         this.path = path;
         this.actorClass = actorClass;
         this.system = system;
-        var previous = system.registry().take(path);
+        var previous = system.registry.take(path);
         var known = previous == null ? Map.<String, Failing>of() : previous.history();
         wasEvicted = previous != null && previous.isEvicted;
         if (!wasEvicted) {
             inherited.putAll(known);
         }
         for (var each : retries) {
-            var copy = wasEvicted && each.process() == system.processId() ? known.get(each.key()) : null;
+            var copy = wasEvicted && each.process() == system.processId ? known.get(each.key()) : null;
             inherited.put(each.key(), copy == null ? fromStored(each) : copy);
         }
         isEmpty = inherited.isEmpty();
@@ -87,14 +88,6 @@ public final class FailureTracker {
         var history = new HashMap<>(inherited);
         history.putAll(failing);
         return history;
-    }
-
-    String path() {
-        return path;
-    }
-
-    Class<?> actorClass() {
-        return actorClass;
     }
 
     /** Whether no effect has a history. Takes no lock. */
@@ -125,20 +118,15 @@ public final class FailureTracker {
         return update(subject, Descriptions.withRootCause(cause), before -> before.missed(now(), system.random()));
     }
 
-    /** Starts the clock for an attempt that has had no answer for a while. */
-    public void unanswered(Subject subject, long sinceNanos) {
-        unanswered(subject, sinceNanos, "the receiver has not answered");
-    }
-
     /** Starts the clock for an attempt that has been waiting for a while. */
     public synchronized void unanswered(Subject subject, long sinceNanos, String cause) {
-        if (find(subject.key()) == null) {
+        if (of(subject.key()) == null) {
             update(subject, cause, any -> AttemptHistory.none(sinceNanos));
         }
     }
 
     private synchronized AttemptHistory update(Subject subject, String cause, UnaryOperator<AttemptHistory> change) {
-        var known = find(subject.key());
+        var known = of(subject.key());
         var attempts = change.apply(known == null ? AttemptHistory.none(now()) : known.attempts());
         int reports = known == null ? 0 : known.reports();
         put(new Failing(subject, attempts, Descriptions.abbreviate(cause, MAX_CAUSE_LENGTH), reports));
@@ -147,18 +135,22 @@ public final class FailureTracker {
 
     /** Returns the history of an effect, or null if it has not failed. */
     public synchronized @Nullable Failing of(String key) {
-        return find(key);
+        var previous = inherited.remove(key);
+        if (previous != null) {
+            put(previous);
+        }
+        return failing.get(key);
     }
 
     /** Returns the remaining backoff of an effect; zero or less if it may be attempted now. */
     public synchronized long waitNanos(String key) {
-        var known = find(key);
+        var known = of(key);
         return known == null ? 0 : known.attempts().waitNanos(now());
     }
 
     /** Allows the next attempt now. Returns false if the effect has not failed. */
     public synchronized boolean endBackoff(String key) {
-        var known = find(key);
+        var known = of(key);
         if (known != null) {
             update(known.subject(), known.lastCause(), before -> before.retryingAt(now()));
         }
@@ -175,7 +167,7 @@ public final class FailureTracker {
     public synchronized void clear(String key) {
         inherited.remove(key);
         if (failing.remove(key) != null && failing.isEmpty()) {
-            system.registry().remove(this);
+            system.registry.remove(this);
         }
         isEmpty = failing.isEmpty() && inherited.isEmpty();
     }
@@ -196,17 +188,9 @@ public final class FailureTracker {
         }
     }
 
-    private @Nullable Failing find(String key) {
-        var previous = inherited.remove(key);
-        if (previous != null) {
-            put(previous);
-        }
-        return failing.get(key);
-    }
-
     private void put(Failing entry) {
         if (failing.isEmpty() && !isClosed) {
-            system.registry().add(this);
+            system.registry.add(this);
         }
         failing.put(entry.subject().key(), entry);
         isEmpty = false;
@@ -238,9 +222,9 @@ public final class FailureTracker {
     public synchronized void close(boolean isMoving) {
         isClosed = true;
         if (!isEmpty) {
-            system.registry().remove(this);
+            system.registry.remove(this);
             if (!isMoving) {
-                system.registry().retain(this, 0, now() + RETENTION_NANOS);
+                system.registry.retain(this, 0, now() + RETENTION_NANOS);
             }
         }
     }
@@ -257,7 +241,7 @@ public final class FailureTracker {
                 subject.receiver(),
                 subject.message(),
                 effect.lastCause(),
-                system.processId(),
+                system.processId,
                 system.clock().wallMillis(),
                 effect.attempts().shiftedBy(-now()));
     }
@@ -269,8 +253,8 @@ public final class FailureTracker {
      */
     public synchronized List<StoredRetry> closeUntilRetry(long maxBytes) {
         isClosed = true;
-        system.registry().remove(this);
-        if (!failing.isEmpty() && (wasEvicted || system.registry().evictedBytes() < maxBytes)) {
+        system.registry.remove(this);
+        if (!failing.isEmpty() && (wasEvicted || system.registry.evictedBytes() < maxBytes)) {
             long bytes = 0;
             long waitNanos = 0;
             for (var each : failing.values()) {
@@ -278,7 +262,7 @@ public final class FailureTracker {
                 waitNanos = Math.max(waitNanos, each.attempts().waitNanos(now()));
             }
             isEvicted = true;
-            system.registry().retain(this, bytes, now() + waitNanos + GRACE_NANOS);
+            system.registry.retain(this, bytes, now() + waitNanos + GRACE_NANOS);
         }
         return failing.values().stream().map(this::toStored).toList();
     }

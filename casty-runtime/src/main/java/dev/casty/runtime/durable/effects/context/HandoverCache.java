@@ -34,16 +34,11 @@ public final class HandoverCache<V> {
     }
 
     /** Removes and returns a value, or returns null. */
-    public @Nullable V take(String key) {
-        if (isEmpty) {
-            return null;
-        }
-        synchronized (this) {
-            removeExpired();
-            var found = values.remove(key);
-            isEmpty = values.isEmpty();
-            return found == null ? null : found.value();
-        }
+    public synchronized @Nullable V take(String key) {
+        removeExpired();
+        var found = values.remove(key);
+        isEmpty = values.isEmpty();
+        return found == null ? null : found.value();
     }
 
     private void removeExpired() {

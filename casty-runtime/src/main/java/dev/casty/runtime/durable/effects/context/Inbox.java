@@ -133,7 +133,8 @@ public final class Inbox {
         item.retry.setWithin(nanos);
     }
 
-    void failed(InboxItem item, Throwable cause, RetryPolicy policy, boolean isLast) {
+    /** Counts a failed attempt, and retries the item or gives it up. */
+    public void failed(InboxItem item, Throwable cause, RetryPolicy policy, boolean isLast) {
         var subject = item.subject();
         var attempts = cause instanceof RequiredComponentException // a release with the component will handle it
                 ? activation.failures.missed(subject, cause)

@@ -17,7 +17,7 @@ public abstract class InboxItem extends Envelope implements Input {
     final Object source;
 
     /** The message, or an {@link ObservedMessage} with it. Until that is decoded, it is what a dead letter shows instead. */
-    Object content;
+    protected Object content;
 
     Place place = Place.WAITING;
     private boolean hasPlaceInStash;
@@ -96,10 +96,8 @@ public abstract class InboxItem extends Envelope implements Input {
     protected void failed(Throwable cause, boolean isRefusal) {
         var terms = terms();
         boolean mayGiveUp = terms != null && !terms.kind().isNeverGivenUp();
-        count(
-                cause,
-                terms == null ? RetryPolicy.EXTERNAL : RetryPolicy.of(terms),
-                mayGiveUp && isFinal(cause, isRefusal));
+        var policy = terms == null ? RetryPolicy.EXTERNAL : RetryPolicy.of(terms);
+        activation.inbox.failed(this, cause, policy, mayGiveUp && isFinal(cause, isRefusal));
     }
 
     protected void undecodable(RuntimeException cause) {
@@ -110,10 +108,6 @@ public abstract class InboxItem extends Envelope implements Input {
         return isRefusal || RetryPolicy.aborts(message(), activation.type(), cause);
     }
 
-    protected final void count(Throwable cause, RetryPolicy policy, boolean isLast) {
-        activation.inbox.failed(this, cause, policy, isLast);
-    }
-
     /** Whether the item waits in front of the mailbox. */
     public final boolean isQueued() {
         return place == Place.QUEUED;
@@ -121,10 +115,6 @@ public abstract class InboxItem extends Envelope implements Input {
 
     protected final boolean isStashed() {
         return place == Place.STASHED;
-    }
-
-    protected final Object content() {
-        return content;
     }
 
     @Override

@@ -63,15 +63,21 @@ public final class SystemEffects {
     public final PendingRequests pendingRequests =
             new PendingRequests(Runtime.getRuntime().maxMemory() / 4);
 
+    /** The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes. */
+    public final HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight;
+
+    /** Distinguishes this system from those that have run an actor before. */
+    final long processId;
+
+    final FailureRegistry registry;
+    final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
+
     private final Platform platform;
     private final EventBus events;
     private final WakeUpGate wakeControl;
     private final RetentionClock retentionClock;
     private final EventWatches eventWatches;
-    private final FailureRegistry registry;
     private final WaitingSagas waitingSagas;
-    private final HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight;
-    private final long processId;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
@@ -82,7 +88,6 @@ public final class SystemEffects {
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
     private volatile Runnable logListener = () -> {};
-    private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
     private final RequestAges requestAges = new RequestAges();
     private volatile Supplier<? extends List<? extends OtherRelease>> otherReleases = List::of;
 
@@ -136,17 +141,6 @@ public final class SystemEffects {
         return initializers;
     }
 
-    FailureRegistry registry() {
-        return registry;
-    }
-
-    /**
-     * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
-     */
-    public HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight() {
-        return attemptsInFlight;
-    }
-
     /** Logs, once for each handler, that the return value of a durable receiver goes nowhere. */
     public void discardedResult(ActorType<?, ?> receiver, Object message) {
         var handler = List.<Class<?>>of(receiver.actorClass(), message.getClass());
@@ -197,10 +191,6 @@ public final class SystemEffects {
         return requestAges;
     }
 
-    public ClockCorrectionWatch clockWatch() {
-        return clockWatch;
-    }
-
     /** Reactivates the passivated actors whose reminders are now too far in the future. */
     public void clockWasSetBack() {
         clockWatch.clockWasSetBack(clock().wallMillis());
@@ -218,11 +208,6 @@ public final class SystemEffects {
 
     public StateLocks stateLocks() {
         return stateLocks;
-    }
-
-    /** Tells this system from those that have run an actor before. */
-    long processId() {
-        return processId;
     }
 
     /** Lets an actor whose stored state has been repaired be reactivated at once. Its stored retries still apply. */

@@ -44,20 +44,11 @@ public record CallPeer(Activation activation, ActorEndpoint endpoint, ActorType<
 
     /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. The callback runs in the actor's turn. */
     void send(Object content, DeliveryPosition position, @Nullable RequestTag tag, Consumer<AttemptOutcome> callback) {
-        activation
-                .host
-                .receivers()
-                .locateForBookkeeping(
-                        endpoint,
-                        type,
-                        null,
-                        found -> activation.runInTurn(() -> new DeliveredMessage(
-                                        content,
-                                        found,
-                                        position,
-                                        activation.system.events(),
-                                        (any, outcome) -> activation.runInTurn(() -> callback.accept(outcome)))
-                                .withTag(tag)
-                                .transmit()));
+        DeliveredMessage.Sender sender = (any, outcome) -> activation.runInTurn(() -> callback.accept(outcome));
+        var events = activation.system.events();
+        Consumer<ActorEndpoint> transmit = found -> new DeliveredMessage(content, found, position, events, sender)
+                .withTag(tag)
+                .transmit();
+        activation.receivers.locateForBookkeeping(endpoint, type, null, activation.inTurn(transmit));
     }
 }

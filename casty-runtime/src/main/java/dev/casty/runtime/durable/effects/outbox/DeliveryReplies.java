@@ -99,7 +99,7 @@ final class DeliveryReplies {
 
         @Override
         public Object stash(Object element) {
-            var kept = sender.stashed.add(call.entry.id(), true, content(), terms());
+            var kept = sender.stashed.add(call.entry.id(), true, content, terms());
             consume();
             return kept;
         }

@@ -183,8 +183,8 @@ final class DeliveryRetries {
         }
     }
 
-    /** The deliveries after a dead letter were rejected or never sent, so they start a new round. */
-    void resumeAfterDeadLetter(Destination destination) {
+    /** Starts a new round without waiting for the backoff. */
+    void retryNow(Destination destination) {
         if (destination.retry != null) {
             destination.retry.cancel();
         }
@@ -202,7 +202,7 @@ final class DeliveryRetries {
         }
         destination.channel.backOff();
         int round = destination.channel.round();
-        Consumer<ActorEndpoint> onFound = found -> activation.runInTurn(() -> {
+        Consumer<ActorEndpoint> onFound = activation.inTurn(found -> {
             if (destination.channel.round() == round) {
                 destination.receiver = found;
                 destination.hasStopped = false;
@@ -210,7 +210,7 @@ final class DeliveryRetries {
             }
         });
         var storedSpec = head.entry.sequence().storedSpec();
-        activation.host.receivers().locate(destination.receiver, destination.type, storedSpec, onFound);
+        activation.receivers.locate(destination.receiver, destination.type, storedSpec, onFound);
     }
 
     /**
@@ -220,8 +220,8 @@ final class DeliveryRetries {
         var head = destination.channel.head();
         var attempt = head == null ? null : head.lastAttempt;
         if (head != null && attempt != null && head == destination.headAtLastSweep) {
-
-            activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()), attempt.startNanos);
+            var subject = Subject.of(head.entry, destination.receiver.path());
+            activation.failures.unanswered(subject, attempt.startNanos, "the receiver has not answered");
             activation.parts.outbox().wakeImmediately(head.entry.sequence());
         }
         destination.headAtLastSweep = head;

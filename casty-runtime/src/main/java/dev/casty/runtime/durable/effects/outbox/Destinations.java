@@ -36,7 +36,7 @@ final class Destinations {
     /** Returns the destination of a receiver, and adds one if necessary. */
     Destination of(GeneratedRef receiver) {
         return byKey.computeIfAbsent(Destination.keyOf(receiver), key -> {
-            var added = new Destination(receiver, activation.host.receivers());
+            var added = new Destination(receiver, activation.receivers);
             added.uses = retired.remove(key) == null ? 0 : 1;
             return added;
         });
@@ -47,7 +47,7 @@ final class Destinations {
         var destination = recent;
         if (destination == null || destination.target != receiver.target()) {
             destination = of(receiver);
-            destination.use(receiver, activation.host.receivers());
+            destination.use(receiver, activation.receivers);
             recent = destination;
         }
         return destination;

@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.context.InboxItem;
@@ -73,25 +74,26 @@ final class EarlyDelivery extends InboxItem {
 
     @Override
     public Object stash(Object element) {
-        var kept = sender.stashed.add(delivery.entry.id(), false, content(), sender.terms.of(destination, delivery));
+        var kept = sender.stashed.add(delivery.entry.id(), false, content, sender.terms.of(destination, delivery));
         consume();
         return kept;
     }
 
     @Override
     protected void handled() {
-        sender.handledEarly(destination, delivery);
+        sender.removeHead(destination, delivery, false);
+        sender.sendNext(destination);
+        sender.throttle.update();
     }
 
     @Override
     protected void failed(Throwable cause, boolean isRefusal) {
         delivery.isHandled = false;
-        sender.failedEarly(
-                destination,
-                delivery,
-                cause instanceof UnhandledMessageException
-                        ? cause
-                        : activation.turn.actor().failureFor(cause).toException());
+        var failure = cause instanceof UnhandledMessageException
+                ? cause
+                : activation.turn.actor().failureFor(cause).toException();
+        sender.retries.failed(destination, delivery, new AttemptOutcome.Failed(failure, false), true);
+        sender.advance(destination);
     }
 
     @Override

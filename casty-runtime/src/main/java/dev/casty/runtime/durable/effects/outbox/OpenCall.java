@@ -359,8 +359,7 @@ final class OpenCall {
         try {
             var receiver = receiver();
             return activation
-                    .host
-                    .receivers()
+                    .receivers
                     .planOf(receiver.endpoint(), receiver.type())
                     .durable();
         } catch (RuntimeException undecodable) {

@@ -12,7 +12,6 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.Bookkeeping;
-import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
@@ -38,12 +37,11 @@ public final class OutboxSender implements Bookkeeping.Sender {
     final StashedEffects stashed;
     final SenderTerms terms;
     final DeliveryReplies replies;
+    final DeliveryRetries retries;
     final MailboxThrottle throttle;
 
     private final Outbox outbox;
-    private final ReceiverLocator receivers;
     private final Destinations destinations;
-    private final DeliveryRetries retries;
     private final SequenceCloser closer;
     private final SequenceSweeper sweeper;
     private final ClosingDeferral deferral;
@@ -62,7 +60,6 @@ public final class OutboxSender implements Bookkeeping.Sender {
         this.stashed = stashed;
         this.endActivation = endActivation;
         outbox = activation.parts.outbox();
-        receivers = activation.host.receivers();
         destinations = new Destinations(activation);
         terms = new SenderTerms(activation);
         retries = new DeliveryRetries(activation, this);
@@ -128,7 +125,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         var stored = encode(self, message);
         var destination = destinations.use(self);
         var delivery = add(destination, self, stored.withTerms(terms.ofDelivery(destination, message, kind)));
-        delivery.content = receivers.observe(destination.receiver, message);
+        delivery.content = activation.receivers.observe(destination.receiver, message);
         destination.channel.add(delivery);
         activation.hold(sendInTurn(destination, delivery));
         activation.runInTurn(new EarlyDelivery(this, destination, delivery)::offer);
@@ -153,7 +150,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
                 : stored.withTerms(terms.decide(destination, message, kind)).asCall();
         var delivery = add(destination, to, promised);
-        var content = receivers.observe(destination.receiver, message);
+        var content = activation.receivers.observe(destination.receiver, message);
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
         }
@@ -186,7 +183,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
     private DeliverySequence sequenceOf(Destination destination, GeneratedRef to) {
         var sequence = destination.current;
         if (sequence == null || !sequence.isOpen()) {
-            sequence = activation.openSequence(to, receivers.storedSpecOf((ActorEndpoint) to.target()));
+            sequence = activation.openSequence(to, activation.receivers.storedSpecOf((ActorEndpoint) to.target()));
             destination.sequences.add(sequence);
             destination.current = sequence;
         }
@@ -230,7 +227,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         var delivery = attempt.delivery;
         try {
             var content = contentOf(destination, delivery);
-            var handover = activation.system.attemptsInFlight();
+            var handover = activation.system.attemptsInFlight;
             var inherited = handover.isEmpty() ? null : handover.take(handoverKey(destination, delivery));
             if (inherited == null || isWithdrawn(delivery)) {
                 attempt.withContent(content).send();
@@ -245,13 +242,11 @@ public final class OutboxSender implements Bookkeeping.Sender {
     }
 
     private Object contentOf(Destination destination, PendingDelivery delivery) {
-        var content = delivery.content;
-        if (content == null) {
+        if (delivery.content == null) {
             var message = delivery.entry.message().decode(destination.type, activation.surroundings());
-            content = receivers.observe(destination.receiver, message);
-            delivery.content = content;
+            delivery.content = activation.receivers.observe(destination.receiver, message);
         }
-        return content;
+        return delivery.content;
     }
 
     // ---- outcomes
@@ -301,18 +296,6 @@ public final class OutboxSender implements Bookkeeping.Sender {
         throttle.update();
     }
 
-    /** Continues a channel whose head was confirmed in its handler's change. */
-    void handledEarly(Destination destination, PendingDelivery head) {
-        removeHead(destination, head, false);
-        sendNext(destination);
-        throttle.update();
-    }
-
-    void failedEarly(Destination destination, PendingDelivery head, Throwable failure) {
-        retries.failed(destination, head, new AttemptOutcome.Failed(failure, false), true);
-        advance(destination);
-    }
-
     /** Records the outcomes at the head of a channel, and sends what follows. */
     void advance(Destination destination) {
         for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
@@ -340,10 +323,8 @@ public final class OutboxSender implements Bookkeeping.Sender {
             // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
             destination.current = null;
         }
-        outbox.deadLetter(
-                head.entry,
-                activation.noteDeadLetter(
-                        reply == null ? cause : "its reply could not be handled: " + cause, head.attempts));
+        var noted = reply == null ? cause : "its reply could not be handled: " + cause;
+        outbox.deadLetter(head.entry, activation.noteDeadLetter(noted, head.attempts));
         var reason = "its retry policy allows no further attempt, and "
                 + (reply == null
                         ? activation.path + " keeps it"
@@ -355,7 +336,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
                         ? activation.deadLetter(receiver, message, reason)
                         : activation.deadLetter(activation.path, reply, reason));
         removeHead(destination, head, true);
-        retries.resumeAfterDeadLetter(destination);
+        retries.retryNow(destination);
     }
 
     /** Removes a delivery that the outbox no longer has as pending. */
@@ -411,7 +392,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
                 head.entry.discardTicket(); // that attempt presents it
             }
             if (!recovered.contains(destination) && (destination.channel.isBackingOff() || head.isLimited)) {
-                retries.resumeAfterDeadLetter(destination);
+                retries.retryNow(destination);
             }
         }
     }
@@ -468,7 +449,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
                     && head.entry.message().isCall()
                     && head.entry.id().equals(id)
                     && (head.lastAttempt != null || destination.awaitsRetry())) {
-                retries.resumeAfterDeadLetter(destination);
+                retries.retryNow(destination);
             }
         }
     }
@@ -497,13 +478,10 @@ public final class OutboxSender implements Bookkeeping.Sender {
 
     /** Continues a channel whose head has been dropped from the outbox. */
     void dropHead(Destination destination, PendingDelivery head) {
-        if (head.lastAttempt != null) {
-            head.lastAttempt.withdraw();
-        }
-
+        head.withdrawAttempt();
         removeHead(destination, head, true);
         if (!recovered.contains(destination)) {
-            retries.resumeAfterDeadLetter(destination);
+            retries.retryNow(destination);
             advance(destination);
         }
     }
@@ -562,28 +540,22 @@ public final class OutboxSender implements Bookkeeping.Sender {
             var head = destination.channel.head();
             if (head != null) {
                 handOver(destination, head, isMoving);
-            }
-            if (head != null
-                    && !isParked()
-                    && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
-                outbox.wakeImmediately(head.entry.sequence());
+                if (!isParked() && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
+                    outbox.wakeImmediately(head.entry.sequence());
+                }
             }
         }
     }
 
-    private void handOver(Destination destination, PendingDelivery call, boolean isMoving) {
-        var attempt = call.lastAttempt;
-        var calls = activation.system.attemptsInFlight();
+    private void handOver(Destination destination, PendingDelivery head, boolean isMoving) {
+        var attempts = activation.system.attemptsInFlight;
+        var key = handoverKey(destination, head);
         if (isMoving) {
-            if (attempt != null) {
-                attempt.withdraw();
-            }
-        } else if (call.reply != null) {
-            calls.put(
-                    handoverKey(destination, call),
-                    CompletableFuture.completedFuture(new AttemptOutcome.Handled(call.reply)));
-        } else if (attempt != null) {
-            calls.put(handoverKey(destination, call), attempt.handOver());
+            head.withdrawAttempt();
+        } else if (head.reply != null) {
+            attempts.put(key, CompletableFuture.completedFuture(new AttemptOutcome.Handled(head.reply)));
+        } else if (head.lastAttempt != null) {
+            attempts.put(key, head.lastAttempt.handOver());
         }
     }
 

@@ -55,6 +55,12 @@ final class PendingDelivery {
         return 1 + entry.size() / BYTES_PER_PLACE;
     }
 
+    void withdrawAttempt() {
+        if (lastAttempt != null) {
+            lastAttempt.withdraw();
+        }
+    }
+
     /** Returns the stored kind. A delivery that an older version has stored may be an event nonetheless. */
     DeliveryTerms.Kind storedKind() {
         var terms = entry.message().terms();

@@ -43,7 +43,7 @@ final class PromiseChecks {
         this.open = open;
         table = activation.parts.calls();
         lastRunMillis = activation.wallMillis() - RECENT_MILLIS;
-        if (table.checkMillis() != WakeTime.NEVER) {
+        if (table.wakeMillis() != WakeTime.NEVER) {
             nextRunMillis = 0;
         }
     }
@@ -94,7 +94,7 @@ final class PromiseChecks {
             table.checkAt(next);
             table.writeSoon();
             activation.system.wakeControl().observeClock();
-            activation.system.clockWatch().add(activation.path, now, activation.host.reactivation());
+            activation.wakeIfClockFallsBelow(now);
         }
     }
 

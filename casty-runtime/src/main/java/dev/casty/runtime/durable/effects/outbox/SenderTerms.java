@@ -45,10 +45,8 @@ final class SenderTerms {
 
     /** Decides the terms of a new delivery. Generated code passes events to followers as ordinary deliveries. */
     DeliveryTerms ofDelivery(Destination to, Object message, Kind requested) {
-        return decide(
-                to,
-                message,
-                requested == Kind.ORDINARY && activation.isEvent(to.type, message) ? Kind.EVENT : requested);
+        boolean isEvent = requested == Kind.ORDINARY && activation.isEvent(to.type, message);
+        return decide(to, message, isEvent ? Kind.EVENT : requested);
     }
 
     DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind) {
@@ -85,7 +83,7 @@ final class SenderTerms {
 
     private int durableAttempts(Destination to) {
         return RetryPolicy.defaultAttempts(
-                activation.host.receivers().planOf(to.receiver, to.type).supervision(), to.type.standsFor());
+                activation.receivers.planOf(to.receiver, to.type).supervision(), to.type.standsFor());
     }
 
     private boolean isEvent(Destination to, String storedType) {

@@ -43,7 +43,6 @@ final class SequenceCloser {
     private @Nullable Runnable onIdle;
 
     private boolean passivatesWhenDone;
-    private boolean hasDelivered;
     private long lastDeliveryNanos;
     private boolean isBusy;
     /** A closed sequence that is still in the outbox. */
@@ -51,6 +50,7 @@ final class SequenceCloser {
 
     SequenceCloser(Activation activation) {
         this.activation = activation;
+        lastDeliveryNanos = activation.nanoTime() - BUSY_NANOS;
     }
 
     /** Whether every closing in progress can still be {@linkplain #hurry hurried}. */
@@ -99,8 +99,7 @@ final class SequenceCloser {
     void deliveryAdded(long nowNanos) {
         forgetLast();
         passivatesWhenDone = false;
-        isBusy = hasDelivered && nowNanos - lastDeliveryNanos < BUSY_NANOS;
-        hasDelivered = true;
+        isBusy = nowNanos - lastDeliveryNanos < BUSY_NANOS;
         lastDeliveryNanos = nowNanos;
     }
 
@@ -166,13 +165,10 @@ final class SequenceCloser {
             }
             var position = DeliveryPosition.closing(
                     sequence.id(), activation.generation(), !isUrgent, destination.mayHaveCopies(activation));
+            DeliveredMessage.Sender sender =
+                    (request, outcome) -> activation.runInTurn(() -> answered(request, outcome.cause()));
             // A node that predates deliveries would handle an untagged carrier as a message.
-            inFlight = new DeliveredMessage(
-                            carrier,
-                            receiver,
-                            position,
-                            activation.system.events(),
-                            (request, outcome) -> activation.runInTurn(() -> answered(request, outcome.cause())))
+            inFlight = new DeliveredMessage(carrier, receiver, position, activation.system.events(), sender)
                     .withTag(confirmed.message().isCall() ? RequestTag.WITHDRAWAL : null);
             inFlight.transmit();
         }
@@ -204,14 +200,8 @@ final class SequenceCloser {
 
         private void retry(ActorEndpoint receiver, boolean isGone) {
             if (isGone) {
-                activation
-                        .host
-                        .receivers()
-                        .locateForBookkeeping(
-                                receiver,
-                                destination.type,
-                                sequence.storedSpec(),
-                                found -> activation.runInTurn(() -> send(found)));
+                activation.receivers.locateForBookkeeping(
+                        receiver, destination.type, sequence.storedSpec(), activation.inTurn(this::send));
             } else {
                 send(receiver);
             }
