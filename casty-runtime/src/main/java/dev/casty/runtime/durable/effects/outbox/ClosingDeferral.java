@@ -35,7 +35,7 @@ final class ClosingDeferral {
     }
 
     /** A sequence keeps its last message, so a sensitive or large one must not wait. */
-    void deliveryAdded(Destination destination, OutboxEntry entry) {
+    void deliveryAdded(OutboxEntry entry, boolean isToLocalDurable) {
         forget(each -> !each.isOpen());
         var sequence = entry.sequence();
         if (!activation.bookkeeping.isPatient()
@@ -43,10 +43,7 @@ final class ClosingDeferral {
                 || entry.size() > MAX_MESSAGE_BYTES
                 || Signatures.hasSensitivePart(entry.message().signature())) {
             deferred.remove(sequence.id());
-        } else if (entry.number() == 1
-                && sequences.size() < MAX_SEQUENCES
-                && destination.channel.isPipelined()
-                && destination.isInProcess(activation)) {
+        } else if (isToLocalDurable && entry.number() == 1 && sequences.size() < MAX_SEQUENCES) {
             sequences.add(sequence);
             deferred.add(sequence.id(), closer);
         }

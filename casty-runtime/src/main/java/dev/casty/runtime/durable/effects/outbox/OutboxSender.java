@@ -173,7 +173,8 @@ public final class OutboxSender implements Bookkeeping.Sender {
         destination.lastUsedNanos = activation.nanoTime();
         destination.uses++;
         closer.deliveryAdded(destination.lastUsedNanos);
-        deferral.deliveryAdded(destination, delivery.entry);
+        boolean isToLocalDurable = destination.channel.isPipelined() && destination.isInProcess(activation);
+        deferral.deliveryAdded(delivery.entry, isToLocalDurable);
         delivery.entry.addedAt(activation.wallMillis());
         outbox.renewLease(delivery.entry.addedMillis());
         sweeper.schedule();
