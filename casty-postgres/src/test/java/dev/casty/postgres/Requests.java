@@ -2,6 +2,7 @@ package dev.casty.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Writes and looks up request rows as the runtime does. */
 final class Requests {
@@ -41,9 +43,14 @@ final class Requests {
     }
 
     static CompletableFuture<Void> answer(OpenJournal journal, long sequence, byte[] payload, RequestRow... rows) {
+        return answer(journal, null, sequence, payload, rows);
+    }
+
+    static CompletableFuture<Void> answer(
+            OpenJournal journal, @Nullable Claim claim, long sequence, byte[] payload, RequestRow... rows) {
         var attachments = new Attachments(null, List.of(), List.of(rows), false);
         var content = new EntryContent.Sealed(payload, null, attachments);
-        var entry = new CommitEntry(null, rows[0].actor(), sequence, Kind.CHANGE, content);
+        var entry = new CommitEntry(claim, rows[0].actor(), sequence, Kind.CHANGE, content);
         return FutureReceipt.of(receipt -> Commit.of(entry, receipt).submitTo(journal));
     }
 

@@ -4,6 +4,7 @@ import static dev.casty.postgres.Ledger.append;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -22,17 +23,22 @@ class RidingLoadsTest {
     /** Long enough that a load never gives up on the writer. */
     private static final Duration PATIENT = Duration.ofDays(1);
 
+    private static final Claim CLAIM = new Claim(1, 1);
+
     private final Sql sql = new Sql();
     private final List<String> reads = new CopyOnWriteArrayList<>();
     private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
     private OpenJournal journal;
     private long commits;
 
-    private void open(Duration timeout) {
-        journal = PostgresJournal.of(RoundTrips.observed(sql.url(), this::observe))
+    private PostgresJournal observed(Duration timeout) {
+        return PostgresJournal.of(RoundTrips.observed(sql.url(), this::observe))
                 .schema(sql.schema())
-                .timeout(timeout)
-                .open();
+                .timeout(timeout);
+    }
+
+    private void open(Duration timeout) {
+        journal = observed(timeout).open();
         append(journal, "/small", 1, Kind.SNAPSHOT, "small").join();
     }
 
@@ -89,21 +95,43 @@ class RidingLoadsTest {
     }
 
     @Test
-    void lookupsShareItTooAndLeaveALargeReplyToTheReaders() {
-        open(PATIENT);
+    void theLookupsOfANodeShareItTooAndLeaveALargeReplyToTheReaders() {
+        var node = observed(PATIENT).openShared();
+        journal = node;
+        node.fence(CLAIM.range(), CLAIM.token()).join();
         var large = "x".repeat(5000);
-        Requests.answer(journal, 2, Requests.row("/small", "one", "paid"), Requests.row("/small", "large", large))
-                .join();
+        var lookups = new CopyOnWriteArrayList<CompletableFuture<String>>();
+        answerOnNode(1, "large", large).join();
 
-        var lookups = duringACommit(() -> {
-            var unused = append(journal, "/small", 3, Kind.CHANGE, "x");
-            return Stream.of("one", "new", "large")
-                    .map(id -> Requests.of(journal).find("/small", id))
-                    .toList();
+        beforeCommit.set(() -> {
+            var unused = answerOnNode(3, "other", "paid");
+            Stream.of("one", "new", "large").map(this::lookUp).forEach(lookups::add);
+        });
+        answerOnNode(2, "one", "paid").join();
+
+        assertThat(lookups).map(CompletableFuture::join).containsExactly("paid", "unknown", large);
+        assertThat(reads).containsExactly("lookup with a commit", "lookup alone", "lookup alone");
+    }
+
+    private CompletableFuture<Void> answerOnNode(long sequence, String id, String reply) {
+        return Requests.answer(journal, CLAIM, sequence, new byte[1], Requests.row("/small", id, reply));
+    }
+
+    private CompletableFuture<String> lookUp(String id) {
+        return Requests.of(journal).find("/small", id).thenApply(Requests::reply);
+    }
+
+    @Test
+    void theLookupsOfASingleProcessDoNotWaitForACommit() {
+        open(PATIENT);
+
+        var lookup = duringACommit(() -> {
+            var unused = append(journal, "/other", 1, Kind.CHANGE, "x");
+            return lookUp("new");
         });
 
-        assertThat(lookups).map(each -> Requests.reply(each.join())).containsExactly("paid", "unknown", large);
-        assertThat(reads).containsExactly("lookup with a commit", "lookup alone", "lookup alone");
+        assertThat(lookup.join()).isEqualTo("unknown");
+        assertThat(reads).containsExactly("lookup alone");
     }
 
     @Test

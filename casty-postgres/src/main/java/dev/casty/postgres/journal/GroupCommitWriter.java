@@ -39,19 +39,8 @@ final class GroupCommitWriter implements AutoCloseable {
     private static final long MAX_BATCH_BYTES = 4 << 20;
     private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** With fewer keys in flight, latency matters more. One key's changes are coalesced, so they fill no batch. */
-    private static final int MIN_LINGER_KEYS = 4;
-
-    /** From this size on, the fixed cost of a commit is too small a share of a batch to wait for more. */
-    private static final int MAX_LINGER_ENTRIES = 64;
-
-    private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
     private final Committer committer;
     private final RidingLoads riding;
-
-    /** Loads go to the readers while commits take longer than this, as they do if the loads wait for the disk. */
-    private final long maxRideNanos;
 
     private final ReaderPool readers;
     private final JournalMetrics metrics;
@@ -83,7 +72,7 @@ final class GroupCommitWriter implements AutoCloseable {
             WriterHealth health,
             HeldWakeTimes heldWakeTimes,
             Duration heartbeat,
-            Duration maxRide,
+            RidingLoads riding,
             Consumer<List<EntryRun>> onWritten) {
         this.onWritten = onWritten;
         this.committer = committer;
@@ -92,8 +81,7 @@ final class GroupCommitWriter implements AutoCloseable {
         this.health = health;
         this.heldWakeTimes = heldWakeTimes;
         heartbeatNanos = heartbeat.toNanos();
-        riding = new RidingLoads(readers, maxRide);
-        maxRideNanos = maxRide.toNanos();
+        this.riding = riding;
         thread.start();
     }
 
@@ -123,15 +111,15 @@ final class GroupCommitWriter implements AutoCloseable {
         };
         if (mustWait || !committer.isAvailable()) {
             enqueue(query);
-        } else if (query instanceof ActorQuery<?> load && isNextCommitSoon()) {
+        } else if (query instanceof ActorQuery<?> load && shouldRide(load)) {
             ride(riding.add(load));
         } else {
             readers.submit(query);
         }
     }
 
-    private boolean isNextCommitSoon() {
-        return isCommitting && lastCommitNanos < maxRideNanos && System.nanoTime() - commitStart < maxRideNanos;
+    private boolean shouldRide(ActorQuery<?> load) {
+        return isCommitting && riding.accepts(load, Math.max(lastCommitNanos, System.nanoTime() - commitStart));
     }
 
     private void ride(Load load) {
@@ -181,30 +169,18 @@ final class GroupCommitWriter implements AutoCloseable {
         }
         queuedLoads.addAndGet(-loads.size());
         var batch = new LoadBatch(loads);
-        int inFlight = (commits.isEmpty() ? 0 : write(commits, batch)) + batch.actors();
+        int callers = (commits.isEmpty() ? 0 : write(commits, batch)) + batch.actors();
         batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
             committer.heartbeat(pending);
             lastHeartbeat = System.nanoTime();
         }
-        linger(inFlight);
+        queue.awaitSize(Linger.tasks(callers), Math.min(lastCommitNanos, Linger.MAX_NANOS));
         isCommitting = !pending.isEmpty();
     }
 
-    /**
-     * Waits briefly for the callers that the last commit has answered. Otherwise the first one to return would get a
-     * commit almost to itself, and the others would have to wait for that. Seven in eight are enough, because callers
-     * that pick the same actor share an entry, and waiting for all would then take the whole timeout.
-     */
-    private void linger(int inFlight) {
-        if (inFlight >= MIN_LINGER_KEYS) {
-            int expected = Math.min(inFlight - inFlight / 8, MAX_LINGER_ENTRIES);
-            queue.awaitSize(expected, Math.min(lastCommitNanos, MAX_LINGER_NANOS));
-        }
-    }
-
-    /** Returns the number of keys that had an entry in flight or a load queued when the batch ended. */
+    /** Returns the number of {@linkplain Linger#callers callers} when the batch ended. */
     private int write(List<PendingCommit> commits, LoadBatch loads) {
         long startNanos = System.nanoTime();
         commitStart = startNanos;
@@ -223,9 +199,9 @@ final class GroupCommitWriter implements AutoCloseable {
             commits.forEach(each -> each.refuse(cause));
         }
         lastCommitNanos = System.nanoTime() - startNanos;
-        int inFlight = pending.size() + queuedLoads.get();
+        int callers = Linger.callers(commits, queue.size(), pending.size() + queuedLoads.get());
         commits.forEach(this::complete);
-        return inFlight;
+        return callers;
     }
 
     private void dispatch(Query<?> query) {

@@ -80,6 +80,10 @@ final class JournalConnections implements AutoCloseable {
         connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
     }
 
+    boolean isShared() {
+        return isShared;
+    }
+
     /** Whether other processes, possibly of another release, may write while this one runs. */
     boolean mayHavePeers() {
         return isShared || options.handsOver();

@@ -21,6 +21,7 @@ import dev.casty.postgres.journal.query.HeldWakeTimes;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.RidingLoads;
 import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.query.StoredKeys;
 import dev.casty.postgres.readmodel.PostgresReadModels;
@@ -94,7 +95,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
                 health,
                 heldWakeTimes,
                 options.heartbeat(),
-                timeout.dividedBy(RIDES_PER_TIMEOUT),
+                new RidingLoads(readers, timeout.dividedBy(RIDES_PER_TIMEOUT), connections.isShared()),
                 purger::written);
         requests = new PostgresRequests(reader.requestTable(), writer, purger, context);
         readModels = connections.readModels(lease);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class RidingLoads implements AutoCloseable {
     private final ReaderPool readers;
     private final long maxWaitNanos;
+    private final boolean isShared;
     private final TaskQueue<Load> watched = new TaskQueue<>(Integer.MAX_VALUE, 0);
     private final Thread watchdog =
             Thread.ofPlatform().name("casty-postgres-load-watchdog").daemon().unstarted(this::watch);
@@ -48,10 +49,20 @@ public final class RidingLoads implements AutoCloseable {
     }
 
     /** Starts the watchdog, which acts after one to two times {@code maxWait}. */
-    public RidingLoads(ReaderPool readers, Duration maxWait) {
+    public RidingLoads(ReaderPool readers, Duration maxWait, boolean isShared) {
+        this.isShared = isShared;
         this.readers = readers;
         maxWaitNanos = maxWait.toNanos();
         watchdog.start();
+    }
+
+    /**
+     * Returns whether a load should wait for a commit that takes this long, which it doesn't if reads wait for the disk.
+     * In a single process, the lookups of a batch's callers arrive together and share a transaction anyway. Riding would only
+     * make each caller wait for two commits.
+     */
+    public boolean accepts(ActorQuery<?> query, long commitNanos) {
+        return commitNanos < maxWaitNanos && (isShared || query instanceof StateQuery);
     }
 
     /** Returns the task for the writer's queue. The key of a state must have no pending entry. */

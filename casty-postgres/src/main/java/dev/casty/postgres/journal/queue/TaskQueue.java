@@ -160,6 +160,15 @@ public final class TaskQueue<T extends QueuedTask> {
         }
     }
 
+    public int size() {
+        lock.lock();
+        try {
+            return tasks.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns whether the queue is closed and empty. */
     public boolean isDrained() {
         lock.lock();
