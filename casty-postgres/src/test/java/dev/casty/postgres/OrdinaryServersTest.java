@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** No result depends on a server's defaults, on the driver's options or on the JVM's locale. */
 class OrdinaryServersTest {
@@ -39,6 +40,27 @@ class OrdinaryServersTest {
         try (var connection = connectWith("extra_float_digits=0")) {
             assertThat(connection.query("SELECT 10 / 3::float8", row -> row.getDouble(1)))
                     .containsExactly(10 / 3.0);
+        }
+    }
+
+    @Test
+    void onlyAConnectionOfTheJournalsOwnKeepsItsSettings() throws SQLException {
+        var applications = new PGSimpleDataSource();
+        applications.setURL(sql.url());
+
+        assertThat(sessionSettings(PostgresJournal.at(sql.url())))
+                .contains("enable_seqscan", "lock_timeout")
+                .doesNotContain("synchronous_commit", "statement_timeout");
+        assertThat(sessionSettings(PostgresJournal.of(applications))).doesNotContain("enable_seqscan");
+        assertThat(sessionSettings(PostgresJournal.at(sql.url() + "&prepareThreshold=0")))
+                .doesNotContain("enable_seqscan");
+    }
+
+    private List<String> sessionSettings(PostgresJournal journal) throws SQLException {
+        try (var connection =
+                journal.schema(sql.schema()).database().connect(Purpose.onPrimary(), Connector.Step.NONE)) {
+            connection.execute("CREATE TEMPORARY TABLE kept AS SELECT name FROM pg_settings WHERE source = 'session'");
+            return connection.queryStrings("TABLE kept");
         }
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>A data source may lead to another server each time, so every new connection must prove that it leads to a primary,
  * to the same tables as the first connection, and that its user has the privileges of the {@link Purpose}. Behind a
  * pooler the server may change with every transaction, so each transaction repeats the first two checks. The session
- * settings need no check, because {@link TransactionStart} sets them for each transaction.
+ * settings need no check, because {@link TransactionStart} sets them.
  *
  * <p>The first connection resolves the schema, and every later one terminates the backends of the connections that were
  * abandoned before it.
@@ -142,6 +142,9 @@ public final class Connector {
                 identity = TableIdentity.read(connection).orElse(null);
             }
             connection.restrict(serverCondition());
+            if (DataSources.isOwn(database.source())) {
+                connection.keepSettingsIfDirect();
+            }
             extraCheck.run(connection);
             return connection;
         } catch (SQLException | RuntimeException | Error e) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.postgresql.PGProperty;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -53,6 +54,11 @@ public final class DataSources {
         }
         defaultsFor(url).forEach((name, value) -> source.setProperty(requireNonNull(PGProperty.forName(name)), value));
         return source;
+    }
+
+    /** Returns whether {@link #of} has created the data source, so that nothing else uses its connections. */
+    static boolean isOwn(DataSource source) {
+        return source instanceof UrlDataSource;
     }
 
     private static IllegalArgumentException unparsable() {

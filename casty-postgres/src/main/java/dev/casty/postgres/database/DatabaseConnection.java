@@ -19,8 +19,8 @@ import org.postgresql.PGStatement;
 import org.postgresql.jdbc.PgConnection;
 
 /**
- * A long-lived connection that keeps no state in the server's session, apart from prepared statements where they are
- * safe. Only a {@link Connector} creates one, and checks it first. Not thread-safe.
+ * A long-lived connection that keeps no state in the server's session, apart from prepared statements and settings where
+ * they are safe. Only a {@link Connector} creates one, and checks it first. Not thread-safe.
  *
  * <p>A statement outside of {@link #inTransaction} is sent as {@code BEGIN; settings and guard; statement; COMMIT} in one
  * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed
@@ -45,7 +45,8 @@ public final class DatabaseConnection implements ConnectionHolder {
     private boolean originalAutoCommit;
     private int originalTimeoutMillis;
     private String serverCondition = "true";
-    private String start = TransactionStart.limited(serverCondition);
+    private String start = TransactionStart.limited(serverCondition, false);
+    private boolean hasSessionSettings;
 
     private BooleanSupplier isCurrent = () -> true;
     private boolean isInTransaction;
@@ -172,21 +173,25 @@ public final class DatabaseConnection implements ConnectionHolder {
         return result;
     }
 
-    /** Makes every later transaction depend on the connector's condition, whatever {@link #guard} adds to it. */
+    /**
+     * Applies the constant settings once, unless there may be a pooler. Only for a connection that doesn't return to a pool. A
+     * user who turns off named statements may know of a pooler that can't be detected.
+     */
+    void keepSettingsIfDirect() throws SQLException {
+        var driver = Poolers.driverOf(connection);
+        if (backend.pid() != 0 && driver != null && driver.getPrepareThreshold() != 0) {
+            execute(TransactionStart.FOR_SESSION);
+            hasSessionSettings = true;
+            restrict("pg_backend_pid() = " + backend.pid());
+        }
+    }
+
+    /** Makes every later transaction depend on a further condition, at no cost of a statement. Must precede {@link #guard}. */
     void restrict(String condition) throws SQLException {
-        setCondition(condition);
-    }
-
-    private void setCondition(String condition) throws SQLException {
-        closeStatements();
-        serverCondition = condition;
-        start = TransactionStart.limited(condition);
-    }
-
-    /** Adds to the connector's condition, at no cost of a further statement. Must precede {@link #guard}. */
-    void restrictFurther(String condition) throws SQLException {
         if (!serverCondition.contains(condition)) {
-            setCondition(serverCondition + " AND " + condition);
+            closeStatements();
+            serverCondition += " AND " + condition;
+            start = TransactionStart.limited(serverCondition, hasSessionSettings);
         }
     }
 
@@ -196,7 +201,7 @@ public final class DatabaseConnection implements ConnectionHolder {
      */
     public void guard(String condition, BooleanSupplier isCurrent) throws SQLException {
         closeStatements();
-        start = TransactionStart.limited(serverCondition + " AND " + condition);
+        start = TransactionStart.limited(serverCondition + " AND " + condition, hasSessionSettings);
         this.isCurrent = isCurrent;
     }
 

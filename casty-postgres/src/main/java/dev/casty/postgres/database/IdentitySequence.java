@@ -66,7 +66,7 @@ public record IdentitySequence(String table, String column, String highest, Stri
      */
     public String pin(DatabaseConnection connection) throws SQLException {
         var condition = incarnation(connection::query, connection.tables());
-        connection.restrictFurther(condition);
+        connection.restrict(condition);
         return condition;
     }
 
