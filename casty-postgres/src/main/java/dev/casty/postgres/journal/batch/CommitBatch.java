@@ -43,7 +43,7 @@ public final class CommitBatch {
     /** Returns the entries of the accepted commits as one run for each key. The result changes only after a refusal. */
     public List<EntryRun> runs() {
         var current = runs;
-        while (current == null || !EntryRun.areAccepted(current)) {
+        while (current == null || !current.stream().allMatch(EntryRun::isAccepted)) {
             current = group();
         }
         runs = current;

@@ -1,5 +1,7 @@
 package dev.casty.postgres.journal.batch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
@@ -70,8 +72,10 @@ public final class EntryRun {
 
     /** Returns why PostgreSQL can't store this key, or null if it can. */
     public static @Nullable String keyProblem(String key) {
-        int bytes = TextLimits.utf8Length(key);
-        if (bytes < 0) {
+        var encoded = key.getBytes(UTF_8);
+        int bytes = encoded.length;
+        // Encoding replaces an unpaired surrogate.
+        if (key.indexOf(0) >= 0 || !key.equals(new String(encoded, UTF_8))) {
             return "the key " + key.replace("\0", "\\0") + " can't be stored in PostgreSQL, because it contains U+0000"
                     + " or an unpaired surrogate";
         }
@@ -211,9 +215,14 @@ public final class EntryRun {
         return key.length() + payloadBytes;
     }
 
-    /** Returns whether the joined payloads, with a length before each, need no {@link PayloadChunks}. */
+    /** Returns the size of the payloads with a length before each. */
+    long maxJoinedBytes() {
+        return payloadBytes + (long) Integer.BYTES * payloads.size();
+    }
+
+    /** Returns whether the joined payloads need no {@link PayloadChunks}. */
     boolean fitsInOneRow() {
-        return payloadBytes + (long) Integer.BYTES * payloads.size() <= PayloadChunks.BYTES;
+        return maxJoinedBytes() <= PayloadChunks.BYTES;
     }
 
     /** Returns the joined payloads. */
@@ -268,10 +277,6 @@ public final class EntryRun {
             refuse(new SupersededException("entry " + (expected + 1) + " of " + key + " has the " + claim
                     + ", which is from before generation " + generation + ": the database may have lost commits"));
         }
-    }
-
-    public static boolean areAccepted(List<EntryRun> runs) {
-        return runs.stream().allMatch(EntryRun::isAccepted);
     }
 
     /** Returns whether none of the commits with an entry in this run has been refused. */
