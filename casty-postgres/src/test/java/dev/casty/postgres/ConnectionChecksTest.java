@@ -139,7 +139,7 @@ class ConnectionChecksTest {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             sql.run("REVOKE DELETE ON $.casty_entry FROM $");
 
-            assertThatThrownBy(() -> append(open, "/a", 2, Kind.SNAPSHOT, "x").join())
+            assertThatThrownBy(() -> append(open, "/a", 2, Kind.DELETION, "").join())
                     .hasCauseInstanceOf(JournalUnavailableException.class)
                     .hasMessageContaining("doesn't pass by itself");
             Eventually.holds(() -> assertThat(obstacleOf(open)).contains("GRANT DELETE"));

@@ -156,7 +156,7 @@ class FaultTest {
             try (var connection = DriverManager.getConnection(server.url());
                     var lock = connection.createStatement()) {
                 connection.setAutoCommit(false);
-                lock.execute("LOCK TABLE " + schema + ".casty_entry IN EXCLUSIVE MODE");
+                lock.execute("LOCK TABLE " + schema + ".casty_actor IN EXCLUSIVE MODE");
                 assertThatThrownBy(
                                 () -> append(open, "/a", 2, Kind.CHANGE, "two").join())
                         .hasCauseInstanceOf(JournalUnavailableException.class);

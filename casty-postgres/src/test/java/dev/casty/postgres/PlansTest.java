@@ -17,16 +17,17 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the query plans of statements on the journal's connections. */
 class PlansTest {
     @ParameterizedTest
-    @EnumSource
-    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey(TableFormat format) {
+    @CsvSource({"ENTRY_ROWS, 5", "TAILS, 5", "TAILS, 2000", "REQUESTS, 5", "REQUESTS, 2000"})
+    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey(TableFormat format, int stateBytes) {
+        var state = "x".repeat(stateBytes);
         var sql = new Sql();
         try (var open = sql.journal(format).timeout(Eventually.LIMIT).open()) {
-            append(open, "/a", 1, Kind.SNAPSHOT, "whole").join();
+            append(open, "/a", 1, Kind.SNAPSHOT, state).join();
             sql.run("ANALYZE $.casty_actor, $.casty_entry");
             sql.run("""
                 CREATE TABLE $.scanned (tuples bigint);
@@ -37,14 +38,14 @@ class PlansTest {
                 CREATE TRIGGER count_tuples AFTER UPDATE ON $.casty_actor EXECUTE FUNCTION $.count_tuples()
                 """);
             for (int i = 2; i < 10; i++) {
-                append(open, "/a", i, Kind.SNAPSHOT, "whole").join();
+                append(open, "/a", i, Kind.SNAPSHOT, state).join();
             }
             sql.run("""
                 INSERT INTO $.casty_actor (key, sequence, changed_at) SELECT '/' || n, 1, now() FROM generate_series(1, 1000) n;
                 INSERT INTO $.casty_entry SELECT '/' || n, 1, 0, 1, true, 1, '' FROM generate_series(1, 1000) n
                 """);
 
-            append(open, "/a", 10, Kind.SNAPSHOT, "whole").join();
+            append(open, "/a", 10, Kind.SNAPSHOT, state).join();
 
             assertThat(Long.parseLong(sql.value("SELECT max(tuples) FROM $.scanned")))
                     .isBetween(1L, 999L);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,53 @@ class TailsTest {
 
             assertThat(entries(open, "/a")).containsExactly("SNAPSHOT " + large, "CHANGE two");
             assertThat(sql.run("TABLE $.written")).containsExactly("UPDATE casty_actor");
+        }
+    }
+
+    /** Opens a journal that records the kind of statement with which it tries to write each batch. */
+    private OpenJournal openRecording(List<String> statements) {
+        var source = RoundTrips.observed(sql.url(), text -> {
+            if (text.contains("batch AS MATERIALIZED")) {
+                statements.add(text.contains("inserted AS") || text.contains("created AS") ? "full" : "tails");
+            }
+        });
+        return PostgresJournal.of(source).schema(sql.schema()).open();
+    }
+
+    @Test
+    void aStatementForTailsAloneIsTriedUntilAStateHasOtherRows() {
+        var statements = new CopyOnWriteArrayList<String>();
+        try (var open = openRecording(statements)) {
+            append(open, "/a", 1, Kind.CHANGE, "one").join();
+            append(open, "/a", 2, Kind.SNAPSHOT, "two").join();
+            append(open, "/a", 3, Kind.CHANGE, "three").join();
+            assertThat(statements).containsExactly("full", "tails", "tails");
+            statements.clear();
+
+            for (int i = 4; i < 20; i += 2) {
+                append(open, "/a", i, Kind.SNAPSHOT, "x".repeat(3000)).join();
+                append(open, "/a", i + 1, Kind.SNAPSHOT, "small").join();
+                assertThat(sql.run("SELECT key FROM $.casty_entry")).isEmpty();
+            }
+            assertThat(statements).hasSize(17).containsOnlyOnce("tails");
+        }
+    }
+
+    @Test
+    void aCachedStatementForTailsAloneFailsInAnotherFormat() {
+        sql.journal(TableFormat.TAILS);
+        var statements = new CopyOnWriteArrayList<String>();
+        try (var open = openRecording(statements)) {
+            for (int i = 1; i < 10; i++) {
+                append(open, "/a", i, Kind.CHANGE, "x").join();
+            }
+            assertThat(sql.journal().upgradeTablesTo(4)).isTrue();
+            statements.clear();
+
+            append(open, "/a", 10, Kind.CHANGE, "x").join();
+
+            assertThat(statements).containsExactly("tails", "tails");
+            assertThat(entries(open, "/a")).hasSize(10);
         }
     }
 

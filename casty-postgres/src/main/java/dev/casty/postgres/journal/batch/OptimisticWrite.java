@@ -3,11 +3,13 @@ package dev.casty.postgres.journal.batch;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The fast path for a batch. It checks each sequence number by writing the actor's row, instead of looking it up first.
@@ -34,19 +36,34 @@ public final class OptimisticWrite {
 
     private static final String ALL_CHANGED = "1 / ((SELECT count(*) FROM accepted) = ?)::integer";
 
+    /** The number of batches without a {@link TailUpdate} after one that was not written, as happens with large states. */
+    private static final int TAIL_BACKOFF_BATCHES = 64;
+
     private final DatabaseConnection connection;
     private final Map<Shape, String> statements = new HashMap<>();
+    private int tailBackoff;
 
     /** The parts that a batch needs. Its statement returns a row if the lease, the counter and the tokens match. */
-    private record Shape(RunSql runs, boolean claims, boolean creates, boolean changes, boolean clears, String sides) {
+    private record Shape(
+            TableFormat format,
+            boolean claims,
+            boolean creates,
+            boolean changes,
+            boolean onlyTails,
+            boolean clears,
+            String sides) {
         String sql() {
+            var runs = RunSql.of(format);
+            var update = onlyTails ? TailUpdate.sql(format) : runs.update(CHANGED) + runs.entries(clears);
             return String.join(
                     "\n",
-                    "WITH " + BatchCounter.ADVANCE,
+                    onlyTails ? "WITH changed AS MATERIALIZED (SELECT " + RunColumns.SELECT_LIST + ")," : "WITH",
+                    BatchCounter.ADVANCE,
+                    onlyTails ? TailUpdate.SUFFICES : "",
                     claims ? TOKENS_MATCH : "",
                     "RETURNING 1)",
                     creates ? CREATED + runs.create() : "",
-                    changes ? runs.update(CHANGED) + runs.entries(clears) : "",
+                    changes ? update : "",
                     sides,
                     "SELECT " + (changes ? ALL_CHANGED : "1") + " FROM batch");
         }
@@ -60,9 +77,9 @@ public final class OptimisticWrite {
      * Writes all runs or none, and returns whether they were written.
      *
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
-     * @param loads queries for the same round trip
+     * @param loads supplies the queries for each round trip
      */
-    public boolean execute(List<EntryRun> runs, SideRows sides, List<Object> counter, List<Piggyback> loads)
+    public boolean execute(List<EntryRun> runs, SideRows sides, List<Object> counter, Supplier<List<Piggyback>> loads)
             throws SQLException {
         var created = new ArrayList<EntryRun>();
         var changed = new ArrayList<EntryRun>(runs.size());
@@ -78,12 +95,14 @@ public final class OptimisticWrite {
             }
         }
         var claims = new ClaimColumns(runs);
+        boolean onlyTails = tailBackoff == 0 && connection.format().hasTails() && TailUpdate.isWorthTrying(changed);
         var shape = new Shape(
-                RunSql.of(connection.format()),
+                connection.format(),
                 !claims.isEmpty(),
                 !created.isEmpty(),
                 !changed.isEmpty(),
-                clears,
+                onlyTails,
+                clears && !onlyTails,
                 sides.sql());
 
         var parameters = new ArrayList<>(counter);
@@ -92,13 +111,19 @@ public final class OptimisticWrite {
             parameters.addAll(new RunColumns(created).parameters());
         }
         if (shape.changes()) {
-            parameters.addAll(new RunColumns(changed).parameters());
+            parameters.addAll(onlyTails ? 0 : parameters.size(), new RunColumns(changed).parameters());
         }
         parameters.addAll(sides.parameters());
         if (shape.changes()) {
             parameters.add(changed.size());
         }
-        return send(statements.computeIfAbsent(shape, Shape::sql), parameters, loads);
+        boolean isWritten = send(statements.computeIfAbsent(shape, Shape::sql), parameters, loads.get());
+        if (onlyTails && !isWritten) {
+            tailBackoff = TAIL_BACKOFF_BATCHES;
+            return execute(runs, sides, counter, loads);
+        }
+        tailBackoff = Math.max(0, tailBackoff - 1);
+        return isWritten;
     }
 
     private boolean send(String sql, List<Object> parameters, List<Piggyback> loads) throws SQLException {

@@ -8,7 +8,7 @@ import dev.casty.postgres.database.TableFormat;
  */
 public abstract sealed class RunSql permits EntryRowSql, TailSql {
     private static final String DELETED_AT = "CASE WHEN g.entries = 0 THEN now() END";
-    private static final String WAKE_AT = "timestamptz 'epoch' + nullif(g.wake, -1) * interval '1 millisecond'";
+    static final String WAKE_AT = "timestamptz 'epoch' + nullif(g.wake, -1) * interval '1 millisecond'";
 
     /** Appending rewrites a row, so only small rows grow. They also stay below the size that PostgreSQL toasts. */
     static final int MAX_APPENDED_BYTES = 1024;

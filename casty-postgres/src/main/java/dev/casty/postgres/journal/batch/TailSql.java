@@ -14,7 +14,7 @@ import dev.casty.postgres.database.TableFormat;
  */
 final class TailSql extends RunSql {
     /** A whole state may be larger than a tail that grows, because the next snapshot often replaces it. It isn't toasted. */
-    private static final int MAX_STATE_BYTES = 1_700;
+    static final int MAX_STATE_BYTES = 1_700;
 
     private static final String IS_LARGE = "length(g.payload) > CASE WHEN g.clears OR g.expected = 0 THEN "
             + MAX_STATE_BYTES + " ELSE " + MAX_APPENDED_BYTES + " END";

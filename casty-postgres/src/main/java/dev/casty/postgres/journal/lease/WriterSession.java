@@ -74,7 +74,7 @@ public final class WriterSession implements ConnectionHolder {
             throw new SQLException(
                     "the id of its request needs table version 4, which the tables have lost in a restore", "0A000");
         }
-        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQueries(connection.format()))) {
+        if (fastPath.execute(runs, rows, lease.nextBatch(), () -> loads.takeQueries(connection.format()))) {
             loads.committed();
             return BatchWrite.Outcome.WRITTEN;
         }
