@@ -124,7 +124,7 @@ final class FaultyDatabase implements AutoCloseable {
     /** Copies the tables. The lock keeps actors from committing until the callback has run. */
     void backUp(Runnable atThatMoment) {
         inTransaction(
-                "LOCK casty_entry IN EXCLUSIVE MODE;"
+                "LOCK casty_actor IN EXCLUSIVE MODE;"
                         + forEachTable("DROP TABLE IF EXISTS backup_#; CREATE TABLE backup_# AS TABLE casty_#"),
                 atThatMoment);
     }
