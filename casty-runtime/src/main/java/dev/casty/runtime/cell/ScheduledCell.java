@@ -493,7 +493,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
 
     private boolean mustWait(Object element) {
         var turn = cold().turn;
-        if (turn != null && turn.hasQueuedCommits() && turn.putsOff(isOfTransaction(element))) {
+        if (turn != null && turn.hasQueuedCommits() && turn.putsOff(mayFollowQueued(element))) {
             return true;
         }
         var gate = cold().gate;
@@ -503,9 +503,9 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
                 || gate != null && !gate.admits(element);
     }
 
-    private static boolean isOfTransaction(Object element) {
+    private static boolean mayFollowQueued(Object element) {
         return element instanceof Ask ask
-                && (ask.message() instanceof HoldRequest || ask.message() instanceof LookupRequest);
+                && (ask.message() instanceof HoldRequest hold && hold.followsQueued() || ask.message() instanceof LookupRequest);
     }
 
     /** An element that waits for queued commits, the lease or the lookup of its id stays first in line, and a system message resumes the cell. */

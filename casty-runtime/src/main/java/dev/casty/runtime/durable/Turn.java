@@ -644,7 +644,7 @@ public final class Turn {
     public boolean canAbortLater() {
         return effects().isHolding()
                 && !collected().hasActions()
-                && (!collected().isIrreversible || actor.actorType().mayHoldDerivedState());
+                && !collected().isIrreversible;
     }
 
     /** Ends a prepared transaction before its outcome is known. Only other transactions may follow until then, because they can be aborted too. */
@@ -658,8 +658,8 @@ public final class Turn {
     }
 
     /** Returns whether a message must wait for {@link #settleQueuedCommits}, which is then requested. */
-    public boolean putsOff(boolean isOfTransaction) {
-        boolean mustWait = !isOfTransaction || persistence.writeFailure() != null;
+    public boolean putsOff(boolean mayFollowQueued) {
+        boolean mustWait = !mayFollowQueued || persistence.writeFailure() != null;
         if (mustWait) {
             actor.settleSoon();
         }

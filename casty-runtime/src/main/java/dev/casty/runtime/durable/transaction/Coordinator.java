@@ -150,7 +150,7 @@ final class Coordinator implements TransactionTarget {
         if (doom == null) {
             outsideBlock(() -> {
                 holdAll(participants);
-                if (transactions.holds().haveOneQueue()) { // a confirmation waits for the participant's queued commits
+                if (attempt.followsQueued()) { // a confirmation waits for the participant's queued commits
                     participants.forEach(each -> require(each.perform(new Step.Confirm())));
                 }
                 return null;
@@ -245,7 +245,7 @@ final class Coordinator implements TransactionTarget {
      */
     private void confirmAbort(RuntimeException thrown) {
         if (doom != null && !isRefused) {
-if (ending == Ending.ABORTED && transactions.holds().haveOneQueue()) {
+if (ending == Ending.ABORTED && attempt.followsQueued()) {
 asked.stream().filter(Enlistment::isHeld).forEach(this::requireEarlierCommits);
 }
 return; }

@@ -29,8 +29,9 @@ public final class HoldRequest implements RuntimeRequest {
      * @param coordinator the name of the caller's node
      * @param requestId the id of an idempotent transaction, or an empty string
      * @param retryMillis the time from the first attempt that may have been committed to the timeout, or 0 if there is none
+     * @param followsQueued whether its holds may begin while earlier commits are only queued, which is never so on another node
      */
-    record Attempt(long number, String coordinator, String requestId, long retryMillis) {
+    record Attempt(long number, String coordinator, String requestId, long retryMillis, boolean followsQueued) {
         boolean hasId() {
             return !requestId.isEmpty();
         }
@@ -44,7 +45,11 @@ public final class HoldRequest implements RuntimeRequest {
         this.step = step;
     }
 
-    private static void expectArray(int length, Unpacker in) {
+    public boolean followsQueued() {
+return attempt.followsQueued();
+}
+
+private static void expectArray(int length, Unpacker in) {
         int actual = in.unpackArrayHeader();
         if (actual != length) {
             throw new CodecException("expected an array of " + length + " values, but found " + actual);
@@ -68,7 +73,7 @@ public final class HoldRequest implements RuntimeRequest {
         public HoldRequest read(Unpacker in) {
             expectArray(LENGTH, in);
             return new HoldRequest(
-                    new Attempt(in.unpackLong(), in.unpackString(), in.unpackString(), in.unpackLong()),
+                    new Attempt(in.unpackLong(), in.unpackString(), in.unpackString(), in.unpackLong(), false),
                     new Portable<>(in.unpackBinary()));
         }
     }

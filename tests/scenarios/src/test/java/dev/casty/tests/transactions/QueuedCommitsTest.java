@@ -1,5 +1,10 @@
 package dev.casty.tests.transactions;
 
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.Prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,8 +82,12 @@ class QueuedCommitsTest {
     }
 
     private double held() {
+return figure("casty.transactions.held");
+}
+
+private double figure(String name) {
         return system.figures().stream()
-                .filter(each -> each.measure().name().equals("casty.transactions.held"))
+                .filter(each -> each.measure().name().equals(name))
                 .mapToDouble(Figure::value)
                 .sum();
     }
@@ -139,7 +148,43 @@ class QueuedCommitsTest {
         assertThat(balances()).containsExactly(100L, 1_001L, 0L, 2L);
     }
 
-    @Test
+    @Actor
+@Durable
+@Keyed("tx_meter")
+@Prefix("Meter")
+static final class Meter {
+record Count() {}
+
+int total;
+transient int sinceStart;
+
+Meter(int number) {}
+
+@On
+int count(Count order) {
+total++;
+return ++sinceStart;
+}
+}
+
+@Test
+void aRefusedCommitDoesNotRestartAnActorWithDerivedFieldsInTheNextTransaction() {
+var meter = MeterRef.of(system, 1);
+var unused = queued(1, move("", 1, 2, 50));
+var next = CompletableFuture.supplyAsync(() -> system.transaction(account(2), meter).call(tx -> {
+account(2).within(tx).ask(new Account.Credit(1));
+hasAsked.complete(true);
+return meter.within(tx).ask(new Meter.Count());
+}), Thread::startVirtualThread);
+Awaitility.await().until(() -> hasAsked.isDone() || figure("casty.transactions.waiting") == 1);
+
+journal.refuseFirst();
+
+assertThat(next.join()).isOne();
+assertThat(meter.ask(new Meter.Count())).isEqualTo(2);
+}
+
+@Test
     void aRepetitionOfAQueuedTransactionGetsItsAnswers() {
         var first = queued(1, move("a", 1, 2, 50));
         var second = move("a", 1, 2, 50);
