@@ -100,6 +100,9 @@ final class Passivation {
     }
 
     static void passivateIfIdle(Cell cell) {
+        if (cell.persistence() != null) {
+            cell.turn().settleQueuedCommits(); // an eviction is not a system message
+        }
         var cold = cell.cold();
         var passivation = cold.passivation;
         if (passivation != null && cell.is(CellState.RUNNING) && !UnfinishedWork.delays(cell, Departure.IDLE)) {
