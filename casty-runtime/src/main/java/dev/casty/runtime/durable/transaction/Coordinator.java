@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,12 +172,12 @@ final class Coordinator implements TransactionTarget {
 
     private Enlistment find(GeneratedRef participant) {
         var path = participant.path();
-        return participants.stream()
-                .filter(each -> each.path.equals(path))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException(path + " is not a participant of the transaction, which was"
-                                + " aborted: pass it to system.transaction(...) too"));
+        for (var each : participants) {
+if (each.path.equals(path)) {
+return each;
+}
+}
+throw new IllegalArgumentException(path + " is not a participant of the transaction, which was" + " aborted: pass it to system.transaction(...) too");
     }
 
     private @Nullable Object askInOrder(Enlistment participant, Object message) {
@@ -285,22 +284,27 @@ throw exceptionOf(failed);
             holdAll(participants);
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
-        Stream.concat(asked.stream(), participants.stream())
-                .distinct()
-                .filter(Enlistment::isHeld)
-                .forEach(each -> sent.put(each, each.send(step)));
+        var inOrder = new LinkedHashSet<>(asked);
+inOrder.addAll(participants);
+inOrder.removeIf(each -> !each.isHeld());
+inOrder.forEach(each -> sent.put(each, each.send(step)));
         var reports = new ArrayList<Confirmed>();
         sent.forEach((participant, pending) -> reports.add((Confirmed) require(participant.await(pending))));
-        if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {
-            throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
-        } else if (reports.stream().anyMatch(each -> isCallerOutdated(each.generation()))) {
+        var entries = new ArrayList<CommitEntry>();
+for (var each : reports) {
+if (each.generation() != reports.getFirst().generation()) {
+throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
+}
+entries.addAll(each.entries());
+}
+if (!reports.isEmpty() && isCallerOutdated(reports.getFirst().generation())) {
             throw exceptionOf(new Failed(
                     Kind.PERMANENT,
                     "the database has been restarted or restored, and may have lost the saga that runs it",
                     null));
         }
         checkRepetition(reports, expected);
-        return reports.stream().flatMap(each -> each.entries().stream()).toList();
+        return entries;
     }
 
     /** A transaction outlasts the rollback of the handler that runs it. */
@@ -325,20 +329,13 @@ throw exceptionOf(failed);
 
     /** Stored answers only show the outcome of a block that makes the same asks, and ends in the same way. */
     private void checkRepetition(List<Confirmed> reports, EarlierRun expected) {
-        var earlier = reports.stream()
-                .map(Confirmed::earlier)
-                .filter(each -> each != EarlierRun.NONE)
-                .toList();
-        if (!earlier.isEmpty()
-                && (reports.stream().anyMatch(Confirmed::hasRun)
-                        || earlier.stream().anyMatch(each -> each != expected))) {
+        for (var each : reports) {
+if (each.earlier() != EarlierRun.NONE && (each.earlier() != expected || reports.stream().anyMatch(Confirmed::hasRun))) {
             throw exceptionOf(new Failed(
                     Kind.CONFLICT,
                     "the id of the transaction belongs to an earlier request with other asks or another outcome, or"
                             + " has expired at some participants. This run has changed nothing, but the earlier one may"
-                            + " have",
-                    null));
-        }
+                            + " have", null)); } }
     }
 
     private void commit(List<CommitEntry> entries) {

@@ -1,11 +1,11 @@
 package dev.casty.runtime.durable.transaction;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,8 +126,10 @@ final class StartQueue {
     }
 
     private List<Lane> lanesOf(Ticket ticket) {
-        return Stream.concat(ticket.paths.stream().map(this::laneOf), Stream.of(node))
-                .toList();
+        var lanes = new ArrayList<Lane>();
+ticket.paths.forEach(each -> lanes.add(laneOf(each)));
+lanes.add(node);
+return lanes;
     }
 
     private Lane laneOf(String path) {
