@@ -1,30 +1,26 @@
 package dev.casty.tests.transactions.protocol;
 
 import static dev.casty.tests.transactions.protocol.State.ACTORS;
-import static dev.casty.tests.transactions.protocol.State.INITIAL_BALANCE;
-import static dev.casty.tests.transactions.protocol.State.TRANSACTIONS;
-import static dev.casty.tests.transactions.protocol.State.Variable.DEPOSIT;
-import static dev.casty.tests.transactions.protocol.State.Variable.ENTRY_TOKEN;
-import static dev.casty.tests.transactions.protocol.State.Variable.FAULTS;
-import static dev.casty.tests.transactions.protocol.State.Variable.HAS_PENDING_DEPOSIT;
-import static dev.casty.tests.transactions.protocol.State.Variable.HAS_STALE_READS;
-import static dev.casty.tests.transactions.protocol.State.Variable.HOLDER;
-import static dev.casty.tests.transactions.protocol.State.Variable.IS_COMMITTED;
-import static dev.casty.tests.transactions.protocol.State.Variable.IS_FROM_BEFORE_RESTORE;
-import static dev.casty.tests.transactions.protocol.State.Variable.IS_IN_FLIGHT;
-import static dev.casty.tests.transactions.protocol.State.Variable.IS_PREPARED;
-import static dev.casty.tests.transactions.protocol.State.Variable.IS_RESTORED;
-import static dev.casty.tests.transactions.protocol.State.Variable.MEMORY;
-import static dev.casty.tests.transactions.protocol.State.Variable.OUTCOME;
-import static dev.casty.tests.transactions.protocol.State.Variable.OWN_TOKEN;
-import static dev.casty.tests.transactions.protocol.State.Variable.PHASE;
-import static dev.casty.tests.transactions.protocol.State.Variable.PROGRESS;
-import static dev.casty.tests.transactions.protocol.State.Variable.READ;
-import static dev.casty.tests.transactions.protocol.State.Variable.READ_BEFORE_RESTORE;
-import static dev.casty.tests.transactions.protocol.State.Variable.STORED;
-import static dev.casty.tests.transactions.protocol.State.Variable.TOKEN;
+import static dev.casty.tests.transactions.protocol.Variable.DEPOSIT;
+import static dev.casty.tests.transactions.protocol.Variable.ENTRY_TOKEN;
+import static dev.casty.tests.transactions.protocol.Variable.HAS_PENDING_DEPOSIT;
+import static dev.casty.tests.transactions.protocol.Variable.HAS_STALE_READS;
+import static dev.casty.tests.transactions.protocol.Variable.HOLDER;
+import static dev.casty.tests.transactions.protocol.Variable.IS_COMMITTED;
+import static dev.casty.tests.transactions.protocol.Variable.IS_FROM_BEFORE_RESTORE;
+import static dev.casty.tests.transactions.protocol.Variable.IS_IN_FLIGHT;
+import static dev.casty.tests.transactions.protocol.Variable.IS_PREPARED;
+import static dev.casty.tests.transactions.protocol.Variable.IS_RESTORED;
+import static dev.casty.tests.transactions.protocol.Variable.MEMORY;
+import static dev.casty.tests.transactions.protocol.Variable.OUTCOME;
+import static dev.casty.tests.transactions.protocol.Variable.OWN_TOKEN;
+import static dev.casty.tests.transactions.protocol.Variable.PHASE;
+import static dev.casty.tests.transactions.protocol.Variable.PROGRESS;
+import static dev.casty.tests.transactions.protocol.Variable.READ;
+import static dev.casty.tests.transactions.protocol.Variable.READ_BEFORE_RESTORE;
+import static dev.casty.tests.transactions.protocol.Variable.STORED;
+import static dev.casty.tests.transactions.protocol.Variable.TOKEN;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -39,7 +35,7 @@ import java.util.stream.IntStream;
  * @param omitted the rule that is left out, to show that it is needed
  * @param maxFaults the number of crashes, timeouts, handovers, failed writes and restores in one run
  */
-record Protocol(Rule omitted, int maxFaults) {
+record Protocol(Rule omitted, int maxFaults) implements Model {
     enum Rule {
         NONE,
         /** All transactions take their holds in the order of the keys. */
@@ -60,9 +56,8 @@ record Protocol(Rule omitted, int maxFaults) {
         ONE_COMMIT
     }
 
-    /** A transition. A fault may happen, but doesn't have to. */
-    record Step(String name, boolean isFault, State next) {}
-
+    private static final int TRANSACTIONS = 2;
+    private static final int INITIAL_BALANCE = 5;
     private static final int[][] PARTICIPANTS = {{0, 1, 2}, {0, 2}};
     private static final int[][] CHANGES = {{0, -1, 1}, {2, 0, -2}};
     private static final int DEPOSIT_ACTOR = 1;
@@ -80,8 +75,17 @@ record Protocol(Rule omitted, int maxFaults) {
     private static final int ABORTED = 2;
     private static final int UNKNOWN = 3;
 
-    List<Step> steps(State state) {
-        var steps = new Steps(state, new ArrayList<>());
+    @Override
+    public State initial() {
+        var state = new State(Variable.values().length, TRANSACTIONS * ACTORS);
+        for (int actor = 0; actor < ACTORS; actor++) {
+            state.set(STORED, actor, INITIAL_BALANCE).set(MEMORY, actor, INITIAL_BALANCE);
+        }
+        return state;
+    }
+
+    @Override
+    public void addSteps(State state, Steps steps) {
         for (int transaction = 0; transaction < TRANSACTIONS; transaction++) {
             coordinatorSteps(state, transaction, steps);
             databaseSteps(state, transaction, steps);
@@ -92,22 +96,6 @@ record Protocol(Rule omitted, int maxFaults) {
         depositSteps(state, steps);
         if (!state.is(IS_RESTORED, 0)) {
             restore(steps.fault("the database is restored"));
-        }
-        return steps.all.stream()
-                .filter(each -> each.next().get(FAULTS, 0) <= maxFaults)
-                .toList();
-    }
-
-    /** Each method adds a step, and returns its state for the caller to change. */
-    private record Steps(State from, List<Step> all) {
-        State add(String name) {
-            all.add(new Step(name, false, from.copy()));
-            return all.getLast().next();
-        }
-
-        State fault(String name) {
-            all.add(new Step(name, true, from.copy().add(FAULTS, 0, 1)));
-            return all.getLast().next();
         }
     }
 
@@ -289,8 +277,8 @@ record Protocol(Rule omitted, int maxFaults) {
 
     // ---- invariants
 
-    /** Returns what is wrong with a state. */
-    Optional<String> violation(State state, List<Step> steps) {
+    @Override
+    public Optional<String> violation(State state, List<Step> steps) {
         int total =
                 IntStream.range(0, ACTORS).map(each -> state.get(STORED, each)).sum();
         if (total != ACTORS * INITIAL_BALANCE + (state.get(DEPOSIT, 0) == 2 ? DEPOSIT_AMOUNT : 0)) {

@@ -1,4 +1,4 @@
-/** An abstract model of the transaction protocol, which is explored exhaustively. It shares no code with the runtime. */
+/** Abstract models of the transaction protocol, which are explored exhaustively. They share no code with the runtime. */
 @NullMarked
 package dev.casty.tests.transactions.protocol;
 
