@@ -6,6 +6,7 @@ import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.testkit.SimulationInternals;
+import dev.casty.tests.fixtures.SynchronousFileJournal;
 import dev.casty.tests.guarantees.oracle.Kind;
 import dev.casty.tests.guarantees.oracle.Oracle;
 import dev.casty.tests.guarantees.program.Action;
