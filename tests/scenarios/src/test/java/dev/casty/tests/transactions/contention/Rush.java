@@ -17,6 +17,7 @@ import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionInDoubtException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -91,7 +92,9 @@ final class Rush implements Runnable {
             sim.advance(Duration.ofSeconds(1));
             journal.heal();
             sim.advance(PATIENCE);
-            assertThat(waiting).as("callers that hang").doesNotContain(sim.system());
+            assertThat(Collections.frequency(waiting, sim.system()))
+                    .as("callers that hang after %s", sim.events().received())
+                    .isZero();
             var statements = statements(sim.system());
             sim.crash();
             assertThat(statements(sim.system()))
