@@ -505,7 +505,8 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
 
     private static boolean mayFollowQueued(Object element) {
         return element instanceof Ask ask
-                && (ask.message() instanceof HoldRequest hold && hold.followsQueued() || ask.message() instanceof LookupRequest);
+                && (ask.message() instanceof HoldRequest hold && hold.followsQueued()
+                        || ask.message() instanceof LookupRequest);
     }
 
     /** An element that waits for queued commits, the lease or the lookup of its id stays first in line, and a system message resumes the cell. */

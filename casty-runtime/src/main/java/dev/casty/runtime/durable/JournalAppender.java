@@ -154,9 +154,8 @@ final class JournalAppender {
 
     /** Passes the entries that a task appends to the stage instead of the journal. The stage must complete their receipts. */
     void divert(Consumer<Commit> to, Runnable task) {
-        latest =
-                null; // or this part of the transaction would be committed with an earlier entry, and without the
-                      // others
+        // Otherwise this part of the transaction could be committed with an earlier entry, and without the others.
+        latest = null;
         stage = to;
         try {
             task.run();

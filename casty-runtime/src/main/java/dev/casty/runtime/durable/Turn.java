@@ -642,9 +642,7 @@ public final class Turn {
 
     /** Whether {@link #abortPrepared} can still undo the prepared transaction after its turn has ended. */
     public boolean canAbortLater() {
-        return effects().isHolding()
-                && !collected().hasActions()
-                && !collected().isIrreversible;
+        return effects().isHolding() && !collected().hasActions() && !collected().isIrreversible;
     }
 
     /** Ends a prepared transaction before its outcome is known. Only other transactions may follow until then, because they can be aborted too. */

@@ -173,11 +173,12 @@ final class Coordinator implements TransactionTarget {
     private Enlistment find(GeneratedRef participant) {
         var path = participant.path();
         for (var each : participants) {
-if (each.path.equals(path)) {
-return each;
-}
-}
-throw new IllegalArgumentException(path + " is not a participant of the transaction, which was" + " aborted: pass it to system.transaction(...) too");
+            if (each.path.equals(path)) {
+                return each;
+            }
+        }
+        throw new IllegalArgumentException(path + " is not a participant of the transaction, which was"
+                + " aborted: pass it to system.transaction(...) too");
     }
 
     private @Nullable Object askInOrder(Enlistment participant, Object message) {
@@ -244,10 +245,11 @@ throw new IllegalArgumentException(path + " is not a participant of the transact
      */
     private void confirmAbort(RuntimeException thrown) {
         if (doom != null && !isRefused) {
-if (ending == Ending.ABORTED && attempt.followsQueued()) {
-asked.stream().filter(Enlistment::isHeld).forEach(this::requireEarlierCommits);
-}
-return; }
+            if (ending == Ending.ABORTED && attempt.followsQueued()) {
+                asked.stream().filter(Enlistment::isHeld).forEach(this::requireEarlierCommits);
+            }
+            return;
+        }
         boolean isRefusal = isRefused
                 || participants.stream().anyMatch(each -> each.declares(thrown))
                 || observer != null && observer.isRefusal(thrown);
@@ -260,13 +262,14 @@ return; }
     }
 
     /** A failure is temporary if the block has used a reply that depends on a failed commit. */
-private void requireEarlierCommits(Enlistment participant) {
-if (participant.perform(new Step.Confirm()) instanceof Failed failed && failed.cause() instanceof JournalException) {
-throw exceptionOf(failed);
-}
-}
+    private void requireEarlierCommits(Enlistment participant) {
+        if (participant.perform(new Step.Confirm()) instanceof Failed failed
+                && failed.cause() instanceof JournalException) {
+            throw exceptionOf(failed);
+        }
+    }
 
-/** The refusal is only reported once every repetition is certain to end with it. */
+    /** The refusal is only reported once every repetition is certain to end with it. */
     private void storeRefusal() {
         try {
             commit(confirm(new Step.PrepareAnswers(), EarlierRun.REFUSED));
@@ -285,19 +288,19 @@ throw exceptionOf(failed);
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
         var inOrder = new LinkedHashSet<>(asked);
-inOrder.addAll(participants);
-inOrder.removeIf(each -> !each.isHeld());
-inOrder.forEach(each -> sent.put(each, each.send(step)));
+        inOrder.addAll(participants);
+        inOrder.removeIf(each -> !each.isHeld());
+        inOrder.forEach(each -> sent.put(each, each.send(step)));
         var reports = new ArrayList<Confirmed>();
         sent.forEach((participant, pending) -> reports.add((Confirmed) require(participant.await(pending))));
         var entries = new ArrayList<CommitEntry>();
-for (var each : reports) {
-if (each.generation() != reports.getFirst().generation()) {
-throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
-}
-entries.addAll(each.entries());
-}
-if (!reports.isEmpty() && isCallerOutdated(reports.getFirst().generation())) {
+        for (var each : reports) {
+            if (each.generation() != reports.getFirst().generation()) {
+                throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
+            }
+            entries.addAll(each.entries());
+        }
+        if (!reports.isEmpty() && isCallerOutdated(reports.getFirst().generation())) {
             throw exceptionOf(new Failed(
                     Kind.PERMANENT,
                     "the database has been restarted or restored, and may have lost the saga that runs it",
@@ -330,12 +333,16 @@ if (!reports.isEmpty() && isCallerOutdated(reports.getFirst().generation())) {
     /** Stored answers only show the outcome of a block that makes the same asks, and ends in the same way. */
     private void checkRepetition(List<Confirmed> reports, EarlierRun expected) {
         for (var each : reports) {
-if (each.earlier() != EarlierRun.NONE && (each.earlier() != expected || reports.stream().anyMatch(Confirmed::hasRun))) {
-            throw exceptionOf(new Failed(
-                    Kind.CONFLICT,
-                    "the id of the transaction belongs to an earlier request with other asks or another outcome, or"
-                            + " has expired at some participants. This run has changed nothing, but the earlier one may"
-                            + " have", null)); } }
+            if (each.earlier() != EarlierRun.NONE
+                    && (each.earlier() != expected || reports.stream().anyMatch(Confirmed::hasRun))) {
+                throw exceptionOf(new Failed(
+                        Kind.CONFLICT,
+                        "the id of the transaction belongs to an earlier request with other asks or another outcome,"
+                            + " or has expired at some participants. This run has changed nothing, but the earlier one"
+                            + " may have",
+                        null));
+            }
+        }
     }
 
     private void commit(List<CommitEntry> entries) {

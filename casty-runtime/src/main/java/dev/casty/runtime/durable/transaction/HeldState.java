@@ -228,7 +228,7 @@ final class HeldState {
         } else if (endsWhenQueued && outcome == Step.Outcome.QUEUED) {
             phase = Phase.ENDED;
             repeatWakeTime();
-turn.endQueued();
+            turn.endQueued();
         } else if (phase == Phase.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
             recover();
         } else {
@@ -241,15 +241,16 @@ turn.endQueued();
         turn.endTransaction(() -> {
             staged.forEach(each -> each.receipt().safe());
             repeatWakeTime();
-}); }
+        });
+    }
 
-/** A poll may have preceded the commit. */
-private void repeatWakeTime() {
-var parts = persistence.state().partsIfAny();
-if (parts != null && hasEntries()) {
-turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
-}
-}
+    /** A poll may have preceded the commit. */
+    private void repeatWakeTime() {
+        var parts = persistence.state().partsIfAny();
+        if (parts != null && hasEntries()) {
+            turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
+        }
+    }
 
     /** Treats the entries like any write without a response: the journal settles their outcome before the state is read again. */
     private void recover() {

@@ -46,10 +46,10 @@ public final class HoldRequest implements RuntimeRequest {
     }
 
     public boolean followsQueued() {
-return attempt.followsQueued();
-}
+        return attempt.followsQueued();
+    }
 
-private static void expectArray(int length, Unpacker in) {
+    private static void expectArray(int length, Unpacker in) {
         int actual = in.unpackArrayHeader();
         if (actual != length) {
             throw new CodecException("expected an array of " + length + " values, but found " + actual);

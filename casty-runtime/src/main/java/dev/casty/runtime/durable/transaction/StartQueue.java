@@ -127,9 +127,9 @@ final class StartQueue {
 
     private List<Lane> lanesOf(Ticket ticket) {
         var lanes = new ArrayList<Lane>();
-ticket.paths.forEach(each -> lanes.add(laneOf(each)));
-lanes.add(node);
-return lanes;
+        ticket.paths.forEach(each -> lanes.add(laneOf(each)));
+        lanes.add(node);
+        return lanes;
     }
 
     private Lane laneOf(String path) {

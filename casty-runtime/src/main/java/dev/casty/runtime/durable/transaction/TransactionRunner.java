@@ -166,8 +166,10 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         private Attempt newAttempt() {
             boolean isRepetition = ageMillis > 0 || outcome == Outcome.IN_DOUBT;
             // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
-boolean followsQueued = transactions.holds().haveOneQueue() && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
-return transactions.newAttempt(id, isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0, followsQueued);
+            boolean followsQueued = transactions.holds().haveOneQueue()
+                    && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
+            return transactions.newAttempt(
+                    id, isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0, followsQueued);
         }
 
         private boolean retries(Ending ending, long backoffNanos) {

@@ -145,7 +145,11 @@ public final class Transactions {
     /** A simulation repeats its random numbers after a restart, so the time is mixed in. */
     Attempt newAttempt(String requestId, long retryMillis, boolean followsQueued) {
         return new Attempt(
-                platform.random().nextLong() + platform.clock().nanoTime(), holds.node, requestId, retryMillis, followsQueued);
+                platform.random().nextLong() + platform.clock().nanoTime(),
+                holds.node,
+                requestId,
+                retryMillis,
+                followsQueued);
     }
 
     // ---- telemetry

@@ -1,15 +1,15 @@
 package dev.casty.tests.transactions;
 
-import dev.casty.annotation.Actor;
-import dev.casty.annotation.Durable;
-import dev.casty.annotation.On;
-import dev.casty.annotation.Keyed;
-import dev.casty.annotation.Prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
 import dev.casty.telemetry.Figure;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.transaction.Transaction;
@@ -82,10 +82,10 @@ class QueuedCommitsTest {
     }
 
     private double held() {
-return figure("casty.transactions.held");
-}
+        return figure("casty.transactions.held");
+    }
 
-private double figure(String name) {
+    private double figure(String name) {
         return system.figures().stream()
                 .filter(each -> each.measure().name().equals(name))
                 .mapToDouble(Figure::value)
@@ -149,42 +149,44 @@ private double figure(String name) {
     }
 
     @Actor
-@Durable
-@Keyed("tx_meter")
-@Prefix("Meter")
-static final class Meter {
-record Count() {}
+    @Durable
+    @Keyed("tx_meter")
+    @Prefix("Meter")
+    static final class Meter {
+        record Count() {}
 
-int total;
-transient int sinceStart;
+        int total;
+        transient int sinceStart;
 
-Meter(int number) {}
+        Meter(int number) {}
 
-@On
-int count(Count order) {
-total++;
-return ++sinceStart;
-}
-}
+        @On
+        int count(Count order) {
+            total++;
+            return ++sinceStart;
+        }
+    }
 
-@Test
-void aRefusedCommitDoesNotRestartAnActorWithDerivedFieldsInTheNextTransaction() {
-var meter = MeterRef.of(system, 1);
-var unused = queued(1, move("", 1, 2, 50));
-var next = CompletableFuture.supplyAsync(() -> system.transaction(account(2), meter).call(tx -> {
-account(2).within(tx).ask(new Account.Credit(1));
-hasAsked.complete(true);
-return meter.within(tx).ask(new Meter.Count());
-}), Thread::startVirtualThread);
-Awaitility.await().until(() -> hasAsked.isDone() || figure("casty.transactions.waiting") == 1);
+    @Test
+    void aRefusedCommitDoesNotRestartAnActorWithDerivedFieldsInTheNextTransaction() {
+        var meter = MeterRef.of(system, 1);
+        var unused = queued(1, move("", 1, 2, 50));
+        var next = CompletableFuture.supplyAsync(
+                () -> system.transaction(account(2), meter).call(tx -> {
+                    account(2).within(tx).ask(new Account.Credit(1));
+                    hasAsked.complete(true);
+                    return meter.within(tx).ask(new Meter.Count());
+                }),
+                Thread::startVirtualThread);
+        Awaitility.await().until(() -> hasAsked.isDone() || figure("casty.transactions.waiting") == 1);
 
-journal.refuseFirst();
+        journal.refuseFirst();
 
-assertThat(next.join()).isOne();
-assertThat(meter.ask(new Meter.Count())).isEqualTo(2);
-}
+        assertThat(next.join()).isOne();
+        assertThat(meter.ask(new Meter.Count())).isEqualTo(2);
+    }
 
-@Test
+    @Test
     void aRepetitionOfAQueuedTransactionGetsItsAnswers() {
         var first = queued(1, move("a", 1, 2, 50));
         var second = move("a", 1, 2, 50);
@@ -223,21 +225,21 @@ assertThat(meter.ask(new Meter.Count())).isEqualTo(2);
     }
 
     @Test
-void aFailedAskIsTemporaryIfAnEarlierReplyRestsOnARefusedCommit() {
-var unused = queued(1, move("", 1, 2, 50));
-var next = start("", 2, 3, tx -> {
-long balance = account(2).within(tx).ask(new Account.Credit(1));
-hasAsked.complete(true);
-return account(balance > 50 ? 4 : 3).within(tx).ask(new Account.Credit(1));
-});
-hasAsked.join();
+    void aFailedAskIsTemporaryIfAnEarlierReplyRestsOnARefusedCommit() {
+        var unused = queued(1, move("", 1, 2, 50));
+        var next = start("", 2, 3, tx -> {
+            long balance = account(2).within(tx).ask(new Account.Credit(1));
+            hasAsked.complete(true);
+            return account(balance > 50 ? 4 : 3).within(tx).ask(new Account.Credit(1));
+        });
+        hasAsked.join();
 
-journal.refuseFirst();
+        journal.refuseFirst();
 
-assertAborted(true, next);
-}
+        assertAborted(true, next);
+    }
 
-@Test
+    @Test
     void aQuerySeesTheQueuedCommitsOfItsParticipants() {
         var unused = queued(1, move("", 1, 2, 50));
         var next = start(
