@@ -19,7 +19,6 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
@@ -27,7 +26,10 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
+import dev.casty.runtime.durable.transaction.HoldRequest;
+import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.runtime.storage.StableHash;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -323,7 +325,11 @@ public final class InboundMessages {
     /** Returns the message, wrapped if a message listener is observing it. */
     private Object observe(InboundMessage inbound, ActorEndpoint to, Object message) {
         var watch = replies.local().listeners().messages();
-        if (watch == null || message instanceof RuntimeRequest || message instanceof CallSignal) {
+        if (watch == null
+                || message instanceof EventRequest
+                || message instanceof CallSignal
+                || message instanceof HoldRequest
+                || message instanceof LookupRequest) {
             return message;
         }
         boolean isAsk = inbound.isAsk() && DeliveryTrailer.read(inbound.payload()) == null;
