@@ -20,7 +20,6 @@ public record DirectoryServices(
     /**
      * Creates the components.
      *
-     * @param addresses serializes the refs in specs
      * @param fanout the number of nodes to which each update is gossiped
      * @param compareNanos the anti-entropy interval
      */

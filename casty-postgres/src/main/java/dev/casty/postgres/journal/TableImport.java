@@ -114,7 +114,7 @@ public final class TableImport implements AutoCloseable {
     }
 
     private static EntryRun run(String key, int range, List<Entry> entries) {
-        var refusal = new AtomicReference<JournalException>();
+        var refusal = new AtomicReference<@Nullable JournalException>();
         // The entry is durable only when the transaction commits.
         var receipt = CallbackReceipt.ifFailed(cause -> refusal.compareAndSet(null, cause));
         var claim = range < 0 ? null : new Claim(range, 0);
