@@ -9,7 +9,6 @@ import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.Spread;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
-import dev.casty.benchmarks.payments.Contestant;
 import dev.casty.benchmarks.subject.ClassPaths;
 import dev.casty.benchmarks.subject.Deployment;
 import dev.casty.benchmarks.subject.Findings;
