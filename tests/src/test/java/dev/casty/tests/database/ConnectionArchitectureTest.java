@@ -47,11 +47,13 @@ class ConnectionArchitectureTest {
                 .containsExactly(CONNECTOR);
     }
 
+    /** Others may call {@code restrict} too, because it only adds to the condition. */
     @Test
-    void onlyTheConnectorWrapsAConnectionOrSetsItsServerCondition() {
-        assertThat(usersOf(method ->
-                        isInChecked(method) && List.of("wrap", "restrict").contains(method.getName())))
+    void onlyTheConnectorWrapsAConnectionAndItSetsAServerCondition() {
+        assertThat(usersOf(method -> isInChecked(method) && method.getName().equals("wrap")))
                 .containsExactly(CONNECTOR);
+        assertThat(usersOf(method -> isInChecked(method) && method.getName().equals("restrict")))
+                .contains(CONNECTOR);
     }
 
     @Test
