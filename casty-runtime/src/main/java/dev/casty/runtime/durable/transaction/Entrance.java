@@ -13,7 +13,7 @@ import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +78,7 @@ final class Entrance {
                             null);
         }
         if (isFirst && !id.isEmpty() && transactions.hasRequestTable()) {
-            lookUpId();
+            lookUpId(ticket);
         }
         queue.acquiring(ticket, path, 1);
         try {
@@ -88,24 +88,35 @@ final class Entrance {
         }
     }
 
-    private void lookUpId() {
+    private void lookUpId(Ticket started) {
         var waits = transactions.holds().waits;
         long now = waits.nanoTime();
         long nanosLeft = Math.max(1, deadlineNanos - now);
         var lookups = new CompletableFuture<?>[participants.size()];
-        Arrays.setAll(
-                lookups, at -> startLookup((ActorEndpoint) participants.get(at).target(), nanosLeft));
+        var requested = new ArrayList<String>();
+        for (int at = 0; at < lookups.length; at++) {
+            var participant = (ActorEndpoint) participants.get(at).target();
+            var direct = startDirectly(participant);
+            lookups[at] = direct == null ? request(participant, nanosLeft) : direct;
+            if (direct == null) {
+                requested.add(paths.get(at));
+            }
+        }
+        // Otherwise a participant that doesn't answer would seem to have room for more transactions.
+        requested.forEach(each -> transactions.starts.acquiring(started, each, 1));
         waits.await(CompletableFuture.allOf(lookups), now + Math.min(MAX_LOOKUP_NANOS, nanosLeft / 4));
+        requested.forEach(each -> transactions.starts.acquiring(started, each, -1));
     }
 
-    private CompletableFuture<?> startLookup(ActorEndpoint participant, long timeoutNanos) {
+    /** Returns null unless the participant is running in this process. */
+    private @Nullable CompletableFuture<?> startDirectly(ActorEndpoint participant) {
         var lookups = participant instanceof HostedPath local && local.resolve() instanceof RequestLookups.Source actor
                 ? actor.lookupsIfRunning()
                 : null;
-        var direct = lookups == null ? null : lookups.startAhead(id);
-        if (direct != null) {
-            return direct;
-        }
+        return lookups == null ? null : lookups.startAhead(id);
+    }
+
+    private CompletableFuture<?> request(ActorEndpoint participant, long timeoutNanos) {
         var system = transactions.holds().system;
         var ask = FutureAsk.of(new LookupRequest(id), participant, system);
         var done = new CompletableFuture<Boolean>();

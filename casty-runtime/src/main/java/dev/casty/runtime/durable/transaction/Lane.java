@@ -18,7 +18,7 @@ final class Lane {
     /** One timeout after the latest transaction that has missed its own. */
     private long overloadedUntilNanos;
 
-    /** The running transactions whose request for this participant's hold is unanswered. */
+    /** The running transactions whose request to this participant is unanswered. */
     int acquiring;
 
     Lane(int minLimit, long nowNanos) {

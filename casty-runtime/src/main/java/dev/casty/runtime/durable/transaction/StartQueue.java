@@ -89,7 +89,7 @@ final class StartQueue {
                 each -> byParticipant.computeIfPresent(each, (path, lane) -> lane.isUnused() ? null : lane));
     }
 
-    /** Counts the beginning (1) or the end (-1) of a running transaction's request for a hold. */
+    /** Counts the beginning (1) or the end (-1) of a running transaction's request for a hold or a lookup. */
     synchronized void acquiring(Ticket ticket, String path, int change) {
         if (ticket.paths.contains(path)) {
             laneOf(path).acquiring += change;
