@@ -1,7 +1,7 @@
 package dev.casty.tests.transactions.contention;
 
 /**
- * What an operation has found in a purse, and what it has added.
+ * The state that an operation has found in a purse, and its change.
  *
  * @param version the number of earlier bookings
  * @param cents 0 for a read

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** What the callers of one order have been told. Only an order with an id has several callers. */
+/** The outcomes reported to the callers of one order. Only an order with an id has several callers. */
 final class Attempts {
     final Order order;
 
