@@ -47,13 +47,13 @@ class ConnectionArchitectureTest {
                 .containsExactly(CONNECTOR);
     }
 
-    /** Others may call {@code restrict} too, because it only adds to the condition. */
+    /** The other two callers of {@code restrict} can only add to the condition. */
     @Test
     void onlyTheConnectorWrapsAConnectionAndItSetsAServerCondition() {
         assertThat(usersOf(method -> isInChecked(method) && method.getName().equals("wrap")))
                 .containsExactly(CONNECTOR);
         assertThat(usersOf(method -> isInChecked(method) && method.getName().equals("restrict")))
-                .contains(CONNECTOR);
+                .containsExactlyInAnyOrder(CONNECTOR, CHECKED, "dev.casty.postgres.database.IdentitySequence");
     }
 
     @Test
