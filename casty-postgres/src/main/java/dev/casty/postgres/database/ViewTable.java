@@ -53,6 +53,10 @@ public final class ViewTable {
     private final int stateVersion;
     private final String name;
     private final List<Column> columns;
+
+    /** Built once, because nearly every commit needs it. */
+    private final String usualUpsert;
+
     private volatile boolean lacksColumns;
 
     /**
@@ -73,6 +77,8 @@ public final class ViewTable {
         this.stateVersion = stateVersion;
         name = identifier(view.name(), MAX_NAME_LENGTH - tables.prefix().length() - ROWS.length());
         columns = view.columns().stream().map(ViewTable::column).toList();
+
+        usualUpsert = buildUpsert(false, false);
     }
 
     private static Column column(ViewColumn column) {
@@ -158,6 +164,28 @@ public final class ViewTable {
                 + ", key) WHERE listed;\n";
     }
 
+    /**
+     * Returns the common table expression with which a batch writes its rows. It takes the {@link #parameters}.
+     *
+     * @param followsDeletion whether it must run after the batch's deletion of old rows
+     */
+    public String upsert(boolean mayLackColumns, boolean followsDeletion) {
+        return mayLackColumns || followsDeletion ? buildUpsert(mayLackColumns, followsDeletion) : usualUpsert;
+    }
+
+    private String buildUpsert(boolean mayLackColumns, boolean followsDeletion) {
+        var source = "(SELECT " + arrays() + " FROM batch) s";
+        var afterDeletion = followsDeletion ? " WHERE (SELECT count(*) FROM old_" + table() + ") >= 0" : "";
+        var onConflict = " ON CONFLICT (key) DO UPDATE SET changed_at = excluded.changed_at, listed = excluded.listed,"
+                + " version = ";
+        return ", new_" + table() + " AS ("
+                + (mayLackColumns
+                        ? insertExistingColumns(source) + afterDeletion + onConflict + ~rowVersion()
+                        : insert("now()") + " FROM " + source + afterDeletion + onConflict + "excluded.version"
+                                + each(column -> column.name() + " = excluded." + column.name()))
+                + ")";
+    }
+
     /** Returns the beginning of an insert, and the values of a row {@code s} with the columns of {@link #arrays}. */
     public String insert(String changedAt) {
         return "INSERT INTO " + placeholder() + " (key, changed_at, version, listed" + each(Column::name)
@@ -169,7 +197,7 @@ public final class ViewTable {
      * Returns an insert of rows {@code s} that fills whichever columns exist when it runs, so it is correct both before and
      * after they are added. An incomplete row gets another version, which makes the backfill rewrite it.
      */
-    public String insertExistingColumns(String source) {
+    private String insertExistingColumns(String source) {
         var empty = "jsonb_populate_record(NULL::" + placeholder() + ", jsonb_build_object())";
         var version = "CASE WHEN jsonb_exists_all(to_jsonb(" + empty + "), ARRAY ['key'"
                 + each(column -> "'" + column.name() + "'") + "]) THEN " + rowVersion() + " ELSE " + ~rowVersion()

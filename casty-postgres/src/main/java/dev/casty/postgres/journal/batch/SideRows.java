@@ -103,16 +103,7 @@ public final class SideRows {
             parameters.add(cleared.toArray(String[]::new));
         }
         if (!keys.isEmpty()) {
-            var source = "(SELECT " + table.arrays() + " FROM batch) s";
-            var afterDeletion = cleared.isEmpty() ? "" : " WHERE (SELECT count(*) FROM old_" + table.table() + ") >= 0";
-            var upsert = " ON CONFLICT (key) DO UPDATE SET changed_at = excluded.changed_at, listed = excluded.listed,"
-                    + " version = ";
-            sql += ", new_" + table.table() + " AS ("
-                    + (lacksColumns
-                            ? table.insertExistingColumns(source) + afterDeletion + upsert + ~table.rowVersion()
-                            : table.insert("now()") + " FROM " + source + afterDeletion + upsert + "excluded.version"
-                                    + table.each(column -> column.name() + " = excluded." + column.name()))
-                    + ")";
+            sql += table.upsert(lacksColumns, !cleared.isEmpty());
             parameters.addAll(table.parameters(keys, rows));
         }
     }

@@ -287,7 +287,9 @@ public final class EventLog implements StatePart {
             }
         }
         if (!addedRecords.isEmpty()) {
-            unlogged = Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
+            unlogged = unlogged.isEmpty()
+                    ? List.copyOf(addedRecords)
+                    : Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
         }
         clearChange();
     }
