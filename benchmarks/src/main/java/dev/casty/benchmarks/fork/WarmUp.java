@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.fork;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +9,8 @@ import java.util.function.LongSupplier;
 /**
  * Decides when a warm-up ends: once JIT compilation has settled, or at a time limit.
  *
- * <p>Compilation has settled if the compilers were busy for less than a tenth of a trailing window. The window has to
- * be long, because the JVM accounts for a compilation only when it ends. A warm-up also lasts at least a quarter of its
- * limit, because code that waits for I/O reaches the optimizing compiler's thresholds only after a lull.
+ * <p>Compilation has settled if the compilers were busy for less than a tenth of a trailing window. A warm-up also lasts
+ * at least a quarter of its limit, because code that waits for I/O reaches the optimizing compiler's thresholds only after a lull.
  */
 public final class WarmUp {
     /** The share of the time below which the compilers count as idle. */
@@ -33,7 +31,7 @@ public final class WarmUp {
 
     /** Starts a warm-up of this JVM. */
     public WarmUp(Duration limit) {
-        this(limit, WarmUp::compilerMillis);
+        this(limit, CompilerTime::millis);
     }
 
     /** Starts a warm-up of other JVMs, given their total compilation time. */
@@ -48,11 +46,6 @@ public final class WarmUp {
         windowMillis = Math.clamp(limitMillis / 8, MIN_WINDOW_MILLIS, MAX_WINDOW_MILLIS);
         startMillis = clockMillis.getAsLong();
         samples.add(new Sample(0, compilerMillis.getAsLong()));
-    }
-
-    /** Returns the time that this JVM has spent compiling. */
-    public static long compilerMillis() {
-        return ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
     }
 
     /** Samples the compilers and returns whether to stop. Call it after each slice of work. */

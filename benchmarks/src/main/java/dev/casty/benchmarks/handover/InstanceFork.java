@@ -1,9 +1,9 @@
 package dev.casty.benchmarks.handover;
 
 import dev.casty.ActorSystem;
+import dev.casty.benchmarks.fork.CompilerTime;
 import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.fork.WarmUp;
 import dev.casty.postgres.PostgresJournal;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class InstanceFork implements ParentJvm.CommandHandler {
             case "stop" -> Objects.requireNonNull(load).stop();
             case "drain" -> Objects.requireNonNull(load).drain();
             case "close" -> Objects.requireNonNull(system).close();
-            case "compiled" -> new Reading("millis", (double) WarmUp.compilerMillis()).print();
+            case "compiled" -> new Reading("millis", (double) CompilerTime.millis()).print();
             default -> throw new IllegalArgumentException("unknown command " + words);
         }
     }

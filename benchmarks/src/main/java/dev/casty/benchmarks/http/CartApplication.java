@@ -3,9 +3,9 @@ package dev.casty.benchmarks.http;
 import dev.casty.benchmarks.carts.CartId;
 import dev.casty.benchmarks.carts.CartNode;
 import dev.casty.benchmarks.carts.Lookup;
+import dev.casty.benchmarks.fork.CompilerTime;
 import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.fork.WarmUp;
 import dev.casty.benchmarks.subject.Deployment;
 import java.sql.SQLException;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -45,7 +45,7 @@ final class CartApplication {
                     .print();
             while (true) {
                 ParentJvm.nextCommand();
-                new Reading("compiler-millis", (double) WarmUp.compilerMillis()).print();
+                new Reading("compiler-millis", (double) CompilerTime.millis()).print();
             }
         } catch (Throwable e) {
             e.printStackTrace();

@@ -1,6 +1,6 @@
 package dev.casty.benchmarks.payments;
 
-import dev.casty.benchmarks.fork.WarmUp;
+import dev.casty.benchmarks.fork.CompilerTime;
 import dev.casty.benchmarks.subject.Callers;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +57,7 @@ final class RunningLoad {
 
     private Sample sample() {
         var cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-        return new Sample(System.nanoTime(), traffic.completed(), cpu.toNanos(), WarmUp.compilerMillis());
+        return new Sample(System.nanoTime(), traffic.completed(), cpu.toNanos(), CompilerTime.millis());
     }
 
     /** Stops the callers, and returns the number of failed calls. */
