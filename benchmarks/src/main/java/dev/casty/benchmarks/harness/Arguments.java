@@ -26,6 +26,8 @@ final class Arguments {
                 values.put(option, "");
             } else if (!withValue.contains(option)) {
                 throw new IllegalArgumentException(option + " is not an option");
+            } else if (values.containsKey(option)) {
+                throw new IllegalArgumentException(option + " must be given only once");
             } else if (words.hasNext()) {
                 values.put(option, words.next());
             } else {

@@ -59,6 +59,14 @@ public final class Harness {
                 page.write(part, section.markdown(), origin);
                 System.out.println("Written to " + page.file());
             }
+            if (!section.csv().isEmpty()) {
+                var name = part.id() + ".csv";
+                Files.writeString(
+                        page == null
+                                ? Folders.output().resolve(name)
+                                : page.file().resolveSibling(name),
+                        section.csv());
+            }
             if (section.failures() > 0) {
                 failed.add(part.id());
             }
@@ -78,7 +86,7 @@ public final class Harness {
         }
         if (section.failures() > 0) {
             var remark = "\n**Failed measurements: " + section.failures() + ".**\n";
-            section = new Section(section.markdown() + remark, section.failures());
+            section = new Section(section.markdown() + remark, section.failures(), section.csv());
         }
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
         System.out.printf(

@@ -5,5 +5,11 @@ package dev.casty.benchmarks.page;
  *
  * @param markdown the text, which ends with a newline
  * @param failures the number of failed measurements
+ * @param csv the details that would crowd the page, or an empty string
  */
-public record Section(String markdown, int failures) {}
+public record Section(String markdown, int failures, String csv) {
+    /** Creates a section without details. */
+    public Section(String markdown, int failures) {
+        this(markdown, failures, "");
+    }
+}

@@ -1,26 +1,40 @@
 package dev.casty.benchmarks.page;
 
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Builds a Markdown table. */
+/** Builds a table of results. */
 public final class Table {
-    private final StringBuilder text = new StringBuilder();
+    private final List<List<String>> rows = new ArrayList<>();
 
     /** Creates a table with these column headings. */
     public Table(List<String> headings) {
         row(headings);
-        row(Collections.nCopies(headings.size(), "---"));
     }
 
     /** Appends a row. */
     public void row(List<String> cells) {
-        text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+        rows.add(List.copyOf(cells));
+    }
+
+    /** Returns the table as comma-separated values. */
+    public String csv() {
+        return rows.stream()
+                .map(cells ->
+                        cells.stream().map(each -> each.replace("\"", "\"\"")).collect(joining("\",\"", "\"", "\"\n")))
+                .collect(joining());
     }
 
     /** Returns the Markdown, which ends with a newline. */
     @Override
     public String toString() {
-        return text.toString();
+        var lines = new ArrayList<>(rows);
+        lines.add(1, Collections.nCopies(rows.getFirst().size(), "---"));
+        return lines.stream()
+                .map(cells -> "| " + String.join(" | ", cells) + " |\n")
+                .collect(joining());
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.payments;
 
+import dev.casty.benchmarks.subject.Callers;
 import dev.casty.benchmarks.subject.Subject;
 import java.util.List;
 
@@ -24,13 +25,13 @@ public record PaymentCase(
     /** Exceeds the time for which Casty defers the bookkeeping of an unused actor. */
     public static final int FULL_LEAD_IN_SECONDS = 90;
 
+    /** Names only the conditions that differ from the usual ones. */
     String title() {
-        return "%s: %d %s, %,d accounts%s"
-                .formatted(
-                        (load == PaymentLoad.CONTENDED ? PaymentLoad.ATOMIC : load).title(),
-                        callers,
-                        callers == 1 ? "caller" : "callers",
-                        accounts,
-                        roundTripMillis == 0 ? "" : ", " + roundTripMillis + " ms to the database");
+        return load.title()
+                + (callers == Callers.COUNT ? "" : ", " + callers + (callers == 1 ? " caller" : " callers"))
+                + (accounts == USUAL_ACCOUNTS || load == PaymentLoad.CONTENDED
+                        ? ""
+                        : ", %,d accounts".formatted(accounts))
+                + (roundTripMillis == 0 ? "" : ", " + roundTripMillis + " ms to the database");
     }
 }

@@ -55,9 +55,10 @@ public final class PaymentsBenchmark {
             System.out.println("The measurements have ended. Auditing after a restart.");
             List.copyOf(running).forEach(each -> attempt(each, "the last audit", () -> each.payAndCrash(database)));
             List.copyOf(running).forEach(each -> attempt(each, "the restart", each::auditAfterRestart));
-            return findings.appendTo(
-                    tables + "\nThe database was " + database.describe("shared_buffers") + ".\n",
+            var section = findings.appendTo(
+                    tables.markdown() + "\nThe database was " + database.describe("shared_buffers") + ".\n",
                     "every balance was right after each load, as was a sample after a restart");
+            return new Section(section.markdown(), section.failures(), tables.csv());
         } finally {
             running.forEach(Contestant::close);
             Folders.delete(folder);
@@ -109,7 +110,7 @@ public final class PaymentsBenchmark {
         contestant.open(database, 0);
         var startup = Duration.ofNanos(System.nanoTime() - startNanos);
         contestant.warmUp(load, conditions.maxWarmUpSeconds());
-        tables.addWarmUp(contestant.curve(load).cells(contestant.variant(), load, startup));
+        tables.addWarmUp(contestant.variant(), contestant.curve(load).cells(contestant.variant(), load, startup));
         if (contestant.leavesWork(load)) {
             contestant.discard();
         }

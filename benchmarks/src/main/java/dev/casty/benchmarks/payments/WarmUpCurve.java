@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 /** The throughput and the JIT compiler's activity in each second of a warm-up. */
 final class WarmUpCurve {
     static final List<String> HEADINGS = List.of(
-            "Warm-up", "Load", "Startup, s", "Compiler idle, s", "Warm rate", "80% of it, s", "Rate in steps of 5 s");
+            "Warm-up", "Load", "Startup, s", "Compiler idle, s", "Warm rate", "80% of it, s", "Rate in steps of 10 s");
 
-    /** The window is long because the JVM accounts for a compilation only when it ends. */
     private static final int WINDOW_SECONDS = 5;
 
+    private static final int STEP_SECONDS = 10;
     private static final int SMOOTHING_SECONDS = 3;
 
     private final List<Double> rates = new ArrayList<>();
@@ -55,8 +55,8 @@ final class WarmUpCurve {
                 isCompilerIdle() ? Integer.toString(seconds()) : "not within " + seconds() + " †",
                 NumberFormats.rate(warmRate()),
                 Integer.toString(secondsTo80Percent()),
-                IntStream.iterate(0, start -> start < seconds(), start -> start + WINDOW_SECONDS)
-                        .mapToObj(start -> NumberFormats.whole(mean(rates, start, start + WINDOW_SECONDS)))
+                IntStream.iterate(0, start -> start < seconds(), start -> start + STEP_SECONDS)
+                        .mapToObj(start -> NumberFormats.whole(mean(rates, start, start + STEP_SECONDS)))
                         .collect(Collectors.joining(" ")));
     }
 

@@ -53,7 +53,7 @@ public record ServiceForks(Plan plan, Path disk) {
     }
 
     private static String markdown(Results<ServiceSubject> results) {
-        var table = new Table(List.of("Operation", "Unit", "Cost", "Baseline", "Baseline's cost", "Ratio", "Target"));
+        var table = new Table(List.of("Operation", "Unit", "Cost", "Baseline", "Baseline's cost", "Ratio"));
         for (var each : ServiceSubject.values()) {
             table.row(List.of(
                     each.title,
@@ -61,8 +61,7 @@ public record ServiceForks(Plan plan, Path disk) {
                     results.cell(each, AlternatingRounds.SUBJECT, each::format),
                     each.baseline,
                     results.cell(each, AlternatingRounds.BASELINE, each::format),
-                    results.cell(each, AlternatingRounds.RATIO, NumberFormats::ratio),
-                    each.target));
+                    results.cell(each, AlternatingRounds.RATIO, NumberFormats::ratio)));
         }
         return table.toString();
     }

@@ -7,32 +7,30 @@ import java.util.function.Function;
 
 /** The rows of the table, and the program that measures one of them in a fork. */
 enum ServiceSubject {
-    OF("`of` for an active actor", "`actor(name, spec)`", "under 100 ns", "ns"),
-    EVENT("a change with an event", "a change", "1.20", "us"),
-    ONCE("an ask with `once(id)`", "an ask", "1.25", "us"),
-    CALL("a call between durable actors", "an ask", "2.30", "us"),
-    SAGAS("a step of 512 three-step sagas on PostgreSQL", "a step of DBOS", "0.25", "us"),
-    FAN_OUT("CPU time per call of a step with 1,000 calls", "with 100 calls", "1.20", "us"),
-    PAGE("a page of 50 from a view of a million actors", "an indexed query", "1.50", "us"),
-    VIEW("database CPU time of a change with a view of two indexes", "without a view", "1.60", "us"),
-    LOG("database CPU time of a change with a logged event", "without an event", "1.40", "us"),
-    REBUILD("an event of a rebuild", "one transaction per event", "0.33", "us"),
-    READERS("an event with 10,000 readers on another node", "with one reader", "1.00", "bytes"),
-    EVENT_MANY("a change with an event, 512 in flight", "a change", "", "us"),
-    ONCE_MANY("an ask with `once(id)`, 512 in flight", "an ask", "", "us"),
-    CALL_MANY("a call, 512 in flight", "an ask", "", "us");
+    OF("`of` for an active actor", "`actor(name, spec)`", "ns"),
+    EVENT("a change with an event", "a change", "us"),
+    ONCE("an ask with `once(id)`", "an ask", "us"),
+    CALL("a call between durable actors", "an ask", "us"),
+    SAGAS("a step of 512 three-step sagas on PostgreSQL", "a step of DBOS", "us"),
+    FAN_OUT("CPU time per call of a step with 1,000 calls", "with 100 calls", "us"),
+    PAGE("a page of 50 from a view of a million actors", "an indexed query", "us"),
+    VIEW("database CPU time of a change with a view of two indexes", "without a view", "us"),
+    LOG("database CPU time of a change with a logged event", "without an event", "us"),
+    REBUILD("an event of a rebuild", "one transaction per event", "us"),
+    READERS("an event with 10,000 readers on another node", "with one reader", "bytes"),
+    EVENT_MANY("a change with an event, 512 in flight", "a change", "us"),
+    ONCE_MANY("an ask with `once(id)`, 512 in flight", "an ask", "us"),
+    CALL_MANY("a call, 512 in flight", "an ask", "us");
 
     private static final int IN_FLIGHT = 512;
 
     final String title;
     final String baseline;
-    final String target;
     final String unit;
 
-    ServiceSubject(String title, String baseline, String target, String unit) {
+    ServiceSubject(String title, String baseline, String unit) {
         this.title = title;
         this.baseline = baseline;
-        this.target = target;
         this.unit = unit;
     }
 

@@ -42,6 +42,7 @@ class OptionsTest {
                 "--callers 0",
                 "--jvm -Xmx1g",
                 "--part carts --then --payment saga",
+                "--jvm all=-Xint --jvm all=-ea",
                 "--part carts --stored-ids 5",
                 "--part payments --subject pekko")) {
             assertThatThrownBy(() -> Options.read(each), each).isInstanceOf(IllegalArgumentException.class);
