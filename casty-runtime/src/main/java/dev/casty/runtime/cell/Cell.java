@@ -324,7 +324,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- messages that leave before the commit
 
     @Override
-    public @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
+    public @Nullable Object awaitReply(BlockingAsk ask) {
         var previous = currentWait();
         try {
             // First, because it releases the replies of earlier handlers, whose callers then no longer wait.

@@ -7,7 +7,6 @@ import dev.casty.depth.Slow;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.event.EventBus;
-import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -168,7 +167,7 @@ public class TurnsModelTest {
         }
 
         @Override
-        public Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
+        public Object awaitReply(BlockingAsk ask) {
             throw new AssertionError("it asks no actor");
         }
 

@@ -137,6 +137,12 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         setFlag(RESERVED);
     }
 
+    /** Has no limit, unless a subclass tracks its deadline. */
+    @Override
+    public long nanosLeft() {
+        return isDone() ? 0 : Long.MAX_VALUE;
+    }
+
     /** Returns null if the {@link LoadShedder} must let this ask pass. */
     @Nullable
     Deadline sheddingDeadline() {
@@ -246,8 +252,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return isDeferred() && answer instanceof Guarded guarded && guarded.hasLostChange.getAsBoolean();
     }
 
-    @Override
-    public final boolean isDeferred() {
+    /** Whether the handler has returned, or may return, before the reply is sent. */
+    final boolean isDeferred() {
         return (flags & DEFERRED) != 0;
     }
 
@@ -321,24 +327,17 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
             }
             if (OUTCOME.compareAndSet(this, before, result)) {
                 notifyOrigin();
-                onOutcome((Listener) before);
+                if (result != Abandoned.INSTANCE) {
+                    onOutcome((Listener) before);
+                }
                 return true;
             }
         }
     }
 
-    /** Gives up the ask on the caller's behalf. Returns false if there already was an outcome. */
+    /** Gives up the ask on the caller's behalf, without notifying it. Returns false if there already was an outcome. */
     final boolean abandon() {
-        while (true) {
-            var before = outcome;
-            if (before != null && !(before instanceof Listener)) {
-                return false;
-            }
-            if (OUTCOME.compareAndSet(this, before, Abandoned.INSTANCE)) {
-                notifyOrigin();
-                return true;
-            }
-        }
+        return setOutcome(Abandoned.INSTANCE);
     }
 
     /** Whether the caller has given up, so that there is neither a reply nor a failure. */
@@ -463,11 +462,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** Publishes a reply that can no longer reach the caller as a dead letter. */
     public final void reportLateReply(@Nullable Object reply) {
         if (reply != null && !(reply instanceof RequestStatus)) {
-            var reason = hasCallerGivenUp()
-                    ? "a reply to " + Descriptions.name(message()) + " of " + asked.path()
-                            + ", but the asker has stopped waiting"
-                    : "a reply to " + Descriptions.name(message()) + " of " + asked.path()
-                            + ", which was answered before";
+            var reason = "a reply to " + Descriptions.name(message()) + " of " + asked.path()
+                    + (hasCallerGivenUp() ? ", but the asker has stopped waiting" : ", which was answered before");
             events().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
         }
     }

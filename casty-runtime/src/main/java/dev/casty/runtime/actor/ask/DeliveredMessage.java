@@ -248,12 +248,6 @@ public final class DeliveredMessage extends Ask {
         fail(() -> new MailboxFullException(asked().path() + " " + reason));
     }
 
-    /** A delivery has no timeout. */
-    @Override
-    public long nanosLeft() {
-        return isDone() ? 0 : Long.MAX_VALUE;
-    }
-
     @Override
     protected EventBus events() {
         return events;

@@ -176,11 +176,6 @@ public sealed class FutureAsk extends TimedAsk implements BooleanSupplier, Runna
     }
 
     @Override
-    public long nanosLeft() {
-        return isDone() ? 0 : Long.MAX_VALUE;
-    }
-
-    @Override
     protected void onOutcome(@Nullable Listener listener) {
         cancelTimeout();
         var observed = observed();

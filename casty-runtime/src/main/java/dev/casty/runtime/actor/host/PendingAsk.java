@@ -50,9 +50,6 @@ public interface PendingAsk extends ReplyTo<Object> {
     /** Whether the ask has an outcome. */
     boolean isDone();
 
-    /** Whether the handler has returned, or may return, before the reply is sent. */
-    boolean isDeferred();
-
     /** Completes the ask; null is an acknowledgement. A reply that comes too late becomes a dead letter. */
     void answer(@Nullable Object reply);
 

@@ -4,7 +4,6 @@ import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.WaitingActor;
-import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.telemetry.ListenerEpoch;
@@ -42,7 +41,7 @@ public abstract class ReceivingCell extends LinkedQueue implements WaitingActor 
     public abstract void reject(Object element);
 
     /** Sends an ask from this actor's running handler, and blocks until the reply arrives. */
-    public abstract @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked);
+    public abstract @Nullable Object awaitReply(BlockingAsk ask);
 
     public final boolean isBounded() {
         return bounded;

@@ -98,7 +98,7 @@ public final class Sending {
     /** Sends an ask without reporting it to the listeners, and blocks until the reply arrives. */
     public static @Nullable Object await(BlockingAsk ask, ActorEndpoint asked) {
         if (Runner.currentTask() instanceof ReceivingCell asker) {
-            return asker.awaitReply(ask, asked);
+            return asker.awaitReply(ask);
         }
         asked.deliver(ReadOnlyRule.beforeSend(ask.system(), asked, ask));
         return ask.await();
