@@ -402,19 +402,19 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
 
     @Override
     public boolean parkWhileIdle() {
-        while (state == IDLE) {
+        return parkWhile(IDLE);
+    }
+
+    /** Returns false if the pool was closed before the state changed. */
+    private boolean parkWhile(int waiting) {
+        while (state == waiting) {
             if (pool.isClosed()) {
                 return false;
             }
-            park();
+            LockSupport.park(pool);
+            Thread.interrupted(); // an interrupt that missed its handler must not cause a busy loop
         }
         return true;
-    }
-
-    /** Clears the interrupt flag, so that an interrupt that missed its handler can't cause a busy loop. */
-    private void park() {
-        LockSupport.park(pool);
-        Thread.interrupted();
     }
 
     void becomeSpare() {
@@ -428,13 +428,7 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
 
     /** Parks until the worker gets a position. Returns false if it never will. */
     boolean parkWhileSpare() {
-        while (state == SPARE) {
-            if (pool.isClosed()) {
-                return false;
-            }
-            park();
-        }
-        return state != DISMISSED;
+        return parkWhile(SPARE) && state != DISMISSED;
     }
 
     @Override
