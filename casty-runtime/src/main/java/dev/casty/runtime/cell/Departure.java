@@ -1,6 +1,6 @@
 package dev.casty.runtime.cell;
 
-/** A reason for which an actor leaves memory, or its process gives it up. */
+/** A reason for which an actor leaves memory, or its process gives it up. Ordered like the columns of {@link Work}. */
 enum Departure {
     /** Its idle time has passed, or it has no instance and has done its bookkeeping. */
     IDLE,

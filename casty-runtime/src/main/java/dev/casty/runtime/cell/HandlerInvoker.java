@@ -517,9 +517,7 @@ final class HandlerInvoker {
     private static void drop(Cell cell, Object message, String kind) {
         var event = new SystemEvent.DeadLetter(cell.path(), ObservedMessage.unwrap(message), STOPPED);
         boolean isLoss = Supervisor.lastFailure(cell) != null || cell.hasMoved();
-        cell.environment()
-                .eventBus()
-                .publishDropped(event, cell.actorClass(), isLoss ? "it is " + kind + ", and " + STOPPED : null);
+        cell.events().publishDropped(event, cell.actorClass(), isLoss ? "it is " + kind + ", and " + STOPPED : null);
     }
 
     private static ActorStoppedException stoppedException(Cell cell, @Nullable ActorFailure failure, Object message) {

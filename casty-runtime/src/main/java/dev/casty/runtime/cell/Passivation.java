@@ -120,7 +120,7 @@ final class Passivation {
             }
             Lifecycle.stopInstance(cell);
         } else if (cell.is(CellState.RUNNING) && cell.isKeyed() && UnfinishedWork.has(cell, Work.CHILD)) {
-            cell.environment().eventBus().keptByChildren(cell.actorClass(), cell.path());
+            cell.events().keptByChildren(cell.actorClass(), cell.path());
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,7 @@ final class Replier {
 
     /** Returns a {@link DeclaredRefusal} if the actor declares the exception. Thread-safe. */
     static Throwable mark(Cell cell, Throwable cause) {
-        return Refusals.mark(cell.type(), cause, cell.environment().eventBus());
+        return Refusals.mark(cell.type(), cause, cell.events());
     }
 
     private static boolean isRefusal(Cell cell, Throwable cause) {
@@ -149,13 +150,9 @@ final class Replier {
     private static void reportIfFails(Cell cell, CompletionStage<?> stage, String message) {
         stage.whenComplete((reply, failure) -> {
             if (failure != null) {
-                cell.events()
-                        .hazards()
-                        .report(
-                                cell.actorClass(),
-                                LATE_FAILURE,
-                                () -> "the stage that " + cell.path() + " returned for " + message
-                                        + " has failed, but the handler's change stays");
+                Supplier<String> occurrence = () -> "the stage that " + cell.path() + " returned for " + message
+                        + " has failed, but the handler's change stays";
+                cell.events().hazards().report(cell.actorClass(), LATE_FAILURE, occurrence);
             }
         });
     }
@@ -237,7 +234,7 @@ final class Replier {
 
         private void drop(Object reply) {
             var reason = "a reply to " + Descriptions.name(message) + ", which was sent, not asked";
-            cell.environment().eventBus().publish(new SystemEvent.DeadLetter(cell.path(), reply, reason));
+            cell.events().publish(new SystemEvent.DeadLetter(cell.path(), reply, reason));
         }
     }
 }

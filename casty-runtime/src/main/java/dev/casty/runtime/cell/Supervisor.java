@@ -124,7 +124,7 @@ final class Supervisor {
     void report(ActorFailure failure, boolean isStarting) {
         var event = new SystemEvent.ActorFailed(cell.path(), failure.cause(), failure.message());
         var actorClass = cell.type().actorClass();
-        var events = cell.environment().eventBus();
+        var events = cell.events();
         if (isJournalBlocked(failure)) {
             events.publishRepeated(event, actorClass, RepeatedFailure.JOURNAL);
         } else if (isStarting) {

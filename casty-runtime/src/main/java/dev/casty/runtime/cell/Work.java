@@ -6,12 +6,10 @@ import static dev.casty.runtime.cell.Work.Treatment.PIN;
 import static dev.casty.runtime.cell.Work.Treatment.REPORT;
 import static dev.casty.runtime.cell.Work.Treatment.WAIT;
 
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 
 /** The kinds of unfinished work that an actor can have, and what becomes of each at each {@link Departure}. */
-@SuppressWarnings("ImmutableEnumChecker") // the map is never changed
+@SuppressWarnings("ImmutableEnumChecker") // the list is immutable
 enum Work {
     // The columns are IDLE, EVICTION, MOVE, HANDOVER and SHUTDOWN.
     MESSAGE(WAIT, WAIT, CARRY, CARRY, WAIT),
@@ -49,23 +47,14 @@ enum Work {
         END
     }
 
-    private final Map<Departure, Treatment> treatments = new EnumMap<>(Departure.class);
+    private final List<Treatment> treatments;
 
     Work(Treatment idle, Treatment eviction, Treatment move, Treatment handover, Treatment shutdown) {
-        treatments.putAll(Map.of(
-                Departure.IDLE,
-                idle,
-                Departure.EVICTION,
-                eviction,
-                Departure.MOVE,
-                move,
-                Departure.HANDOVER,
-                handover,
-                Departure.SHUTDOWN,
-                shutdown));
+        treatments = List.of(idle, eviction, move, handover, shutdown);
     }
 
+    @SuppressWarnings("EnumOrdinal") // the columns have the order of the departures
     Treatment at(Departure departure) {
-        return Objects.requireNonNull(treatments.get(departure), "treatment");
+        return treatments.get(departure.ordinal());
     }
 }

@@ -26,8 +26,8 @@ public record Platform(
     /** Returns the production platform, with this many workers. */
     public static Platform production(String system, int workers) {
         var pool = new WorkerPool(system, workers);
-        return new Platform(
-                System::nanoTime, new ThreadScheduler(system), pool, pool::executeCallback, new SharedRandom());
+        RandomGenerator random = () -> ThreadLocalRandom.current().nextLong(); // of the calling thread
+        return new Platform(System::nanoTime, new ThreadScheduler(system), pool, pool::executeCallback, random);
     }
 
     /** Whether this is the production platform and not a simulation. */
@@ -61,14 +61,6 @@ public record Platform(
         @Override
         public String toString() {
             return name;
-        }
-    }
-
-    /** Delegates to the current thread's generator, which makes it thread-safe. */
-    private static final class SharedRandom implements RandomGenerator {
-        @Override
-        public long nextLong() {
-            return ThreadLocalRandom.current().nextLong();
         }
     }
 }

@@ -21,6 +21,7 @@ import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.saga.GetResult;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,14 +177,9 @@ public final class ReadOnlyRule {
         }
         var type = receiver.knownType();
         if (type != null && ageMillis >= type.requestRetention().toMillis()) {
-            sender.environment()
-                    .eventBus()
-                    .hazards()
-                    .report(
-                            sender.actorType().actorClass(),
-                            LATE_RETRY,
-                            () -> attemptOf(sender) + " repeats a once request after " + receiver.path()
-                                    + " has forgotten its id");
+            Supplier<String> occurrence = () ->
+                    attemptOf(sender) + " repeats a once request after " + receiver.path() + " has forgotten its id";
+            sender.environment().eventBus().hazards().report(sender.actorType().actorClass(), LATE_RETRY, occurrence);
         }
         return 0;
     }
@@ -220,22 +216,15 @@ public final class ReadOnlyRule {
     /** Reports a request with an id that the repeatable turn can't store, because its handler doesn't make it. */
     private static void reportRelayedRequest(AskEnvironment system, OriginMark mark) {
         if (mark.isStrict()) {
-            system.eventBus()
-                    .hazards()
-                    .report(
-                            mark.turn().actorClass(),
-                            RELAYED_REQUEST,
-                            () -> "another actor or a callback makes a once request for " + mark.turn()
-                                    + ", which can neither look it up nor keep a late retry from repeating it");
+            Supplier<String> occurrence = () -> "another actor or a callback makes a once request for " + mark.turn()
+                    + ", which can neither look it up nor keep a late retry from repeating it";
+            system.eventBus().hazards().report(mark.turn().actorClass(), RELAYED_REQUEST, occurrence);
         }
     }
 
     public static void reportOlderNode(EventBus events, RepeatableTurn turn, String node) {
-        events.hazards()
-                .report(
-                        turn.actorClass(),
-                        OLDER_NODE,
-                        () -> turn + " may be repeated, and has sent a message to " + node
-                                + ", whose version of Casty can't reject a change");
+        Supplier<String> occurrence = () -> turn + " may be repeated, and has sent a message to " + node
+                + ", whose version of Casty can't reject a change";
+        events.hazards().report(turn.actorClass(), OLDER_NODE, occurrence);
     }
 }
