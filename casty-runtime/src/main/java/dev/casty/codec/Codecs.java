@@ -131,38 +131,38 @@ public final class Codecs {
     public static final Codec<OptionalDouble> OPTIONAL_DOUBLE = of(Optionals::write, Optionals::readDouble);
 
     /** Encodes a {@code Duration} as {@code [seconds, nanoseconds]}. */
-    public static final Codec<Duration> DURATION = of(Times::write, Times::readDuration);
+    public static final Codec<Duration> DURATION = ofTuple(2, Times::write, Times::readDuration);
 
     /** Encodes an {@code Instant} as {@code [epoch second, nanoseconds]}. */
-    public static final Codec<Instant> INSTANT = of(Times::write, Times::readInstant);
+    public static final Codec<Instant> INSTANT = ofTuple(2, Times::write, Times::readInstant);
 
     /** Encodes a {@code LocalDate} as an integer: its epoch day. */
     public static final Codec<LocalDate> LOCAL_DATE = of(Times::write, Times::readLocalDate);
 
     /** Encodes a {@code LocalDateTime} as {@code [epoch day, nanosecond of day]}. */
-    public static final Codec<LocalDateTime> LOCAL_DATE_TIME = of(Times::write, Times::readLocalDateTime);
+    public static final Codec<LocalDateTime> LOCAL_DATE_TIME = ofTuple(2, Times::write, Times::readLocalDateTime);
 
     /** Encodes a {@code LocalTime} as an integer: its nanosecond of day. */
     public static final Codec<LocalTime> LOCAL_TIME = of(Times::write, Times::readLocalTime);
 
     /** Encodes a {@code MonthDay} as {@code [month, day]}. */
-    public static final Codec<MonthDay> MONTH_DAY = of(Times::write, Times::readMonthDay);
+    public static final Codec<MonthDay> MONTH_DAY = ofTuple(2, Times::write, Times::readMonthDay);
 
     /** Encodes an {@code OffsetDateTime} as {@code [epoch day, nanosecond of day, offset in seconds]}. */
-    public static final Codec<OffsetDateTime> OFFSET_DATE_TIME = of(Times::write, Times::readOffsetDateTime);
+    public static final Codec<OffsetDateTime> OFFSET_DATE_TIME = ofTuple(3, Times::write, Times::readOffsetDateTime);
 
     /** Encodes an {@code OffsetTime} as {@code [nanosecond of day, offset in seconds]}. */
-    public static final Codec<OffsetTime> OFFSET_TIME = of(Times::write, Times::readOffsetTime);
+    public static final Codec<OffsetTime> OFFSET_TIME = ofTuple(2, Times::write, Times::readOffsetTime);
 
     /** Encodes a {@code Period} as {@code [years, months, days]}. */
-    public static final Codec<Period> PERIOD = of(Times::write, Times::readPeriod);
+    public static final Codec<Period> PERIOD = ofTuple(3, Times::write, Times::readPeriod);
 
     /** Encodes a {@code Year} as an integer. */
     public static final Codec<Year> YEAR =
             of((out, value) -> out.packInt(value.getValue()), in -> Year.of(in.unpackInt()));
 
     /** Encodes a {@code YearMonth} as {@code [year, month]}. */
-    public static final Codec<YearMonth> YEAR_MONTH = of(Times::write, Times::readYearMonth);
+    public static final Codec<YearMonth> YEAR_MONTH = ofTuple(2, Times::write, Times::readYearMonth);
 
     /** Encodes a {@code ZoneId} as a string: its id. */
     public static final Codec<ZoneId> ZONE_ID = of(Times::writeZone, Times::readZone);
@@ -174,7 +174,7 @@ public final class Codecs {
      * Encodes a {@code ZonedDateTime} as {@code [epoch day, nanosecond of day, offset in seconds, zone id]}. If the
      * zone's rules change before the value is read, the instant is preserved and the local time is adjusted.
      */
-    public static final Codec<ZonedDateTime> ZONED_DATE_TIME = of(Times::write, Times::readZonedDateTime);
+    public static final Codec<ZonedDateTime> ZONED_DATE_TIME = ofTuple(4, Times::write, Times::readZonedDateTime);
 
     /** Encodes a {@code boolean[]} as an array of booleans. */
     public static final Codec<boolean[]> BOOLEAN_ARRAY = of(PrimitiveArrays::write, PrimitiveArrays::readBooleans);
@@ -204,6 +204,22 @@ public final class Codecs {
 
     private static <T> Codec<T> of(BiConsumer<Packer, T> writing, Function<Unpacker, T> reading) {
         return new FunctionalCodec<>(writing, reading);
+    }
+
+    /** Returns a codec that stores a fixed number of components as an array. */
+    private static <T> Codec<T> ofTuple(int size, BiConsumer<Packer, T> writing, Function<Unpacker, T> reading) {
+        return of(
+                (out, value) -> {
+                    out.enterArray(size);
+                    writing.accept(out, value);
+                    out.leave();
+                },
+                in -> {
+                    in.enterArray(size);
+                    T value = reading.apply(in);
+                    in.leave();
+                    return value;
+                });
     }
 
     private static <E, C extends Collection<E>> Codec<C> ofElements(Codec<E> element, IntFunction<C> make) {

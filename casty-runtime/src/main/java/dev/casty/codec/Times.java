@@ -16,7 +16,8 @@ import java.time.ZonedDateTime;
 
 /**
  * Serializes {@code java.time} values as integers, such as the epoch day, the nanosecond of day, or seconds and
- * nanoseconds. The encoding is exact over each type's whole range.
+ * nanoseconds. The encoding is exact over each type's whole range. A value of several components is stored as an
+ * array, whose header {@link Codecs} writes and reads.
  */
 final class Times {
     private static final int MAX_NANOS = 999_999_999;
@@ -24,32 +25,21 @@ final class Times {
     private Times() {}
 
     static void write(Packer out, Duration value) {
-        writePair(out, value.getSeconds(), value.getNano());
+        out.packLong(value.getSeconds());
+        out.packInt(value.getNano());
     }
 
     static Duration readDuration(Unpacker in) {
-        in.enterArray(2);
-        var value = Duration.ofSeconds(in.unpackLong(), readNanos(in));
-        in.leave();
-        return value;
+        return Duration.ofSeconds(in.unpackLong(), readNanos(in));
     }
 
     static void write(Packer out, Instant value) {
-        writePair(out, value.getEpochSecond(), value.getNano());
+        out.packLong(value.getEpochSecond());
+        out.packInt(value.getNano());
     }
 
     static Instant readInstant(Unpacker in) {
-        in.enterArray(2);
-        var value = Instant.ofEpochSecond(in.unpackLong(), readNanos(in));
-        in.leave();
-        return value;
-    }
-
-    private static void writePair(Packer out, long first, int second) {
-        out.enterArray(2);
-        out.packLong(first);
-        out.packInt(second);
-        out.leave();
+        return Instant.ofEpochSecond(in.unpackLong(), readNanos(in));
     }
 
     private static int readNanos(Unpacker in) {
@@ -77,72 +67,44 @@ final class Times {
     }
 
     static void write(Packer out, LocalDateTime value) {
-        out.enterArray(2);
-        writeDateAndTime(out, value);
-        out.leave();
-    }
-
-    static LocalDateTime readLocalDateTime(Unpacker in) {
-        in.enterArray(2);
-        var value = readDateAndTime(in);
-        in.leave();
-        return value;
-    }
-
-    private static void writeDateAndTime(Packer out, LocalDateTime value) {
         write(out, value.toLocalDate());
         write(out, value.toLocalTime());
     }
 
-    private static LocalDateTime readDateAndTime(Unpacker in) {
+    static LocalDateTime readLocalDateTime(Unpacker in) {
         return LocalDateTime.of(readLocalDate(in), readLocalTime(in));
     }
 
     static void write(Packer out, OffsetTime value) {
-        out.enterArray(2);
         write(out, value.toLocalTime());
         write(out, value.getOffset());
-        out.leave();
     }
 
     static OffsetTime readOffsetTime(Unpacker in) {
-        in.enterArray(2);
-        var value = OffsetTime.of(readLocalTime(in), readZoneOffset(in));
-        in.leave();
-        return value;
+        return OffsetTime.of(readLocalTime(in), readZoneOffset(in));
     }
 
     static void write(Packer out, OffsetDateTime value) {
-        out.enterArray(3);
-        writeDateAndTime(out, value.toLocalDateTime());
+        write(out, value.toLocalDateTime());
         write(out, value.getOffset());
-        out.leave();
     }
 
     static OffsetDateTime readOffsetDateTime(Unpacker in) {
-        in.enterArray(3);
-        var value = OffsetDateTime.of(readDateAndTime(in), readZoneOffset(in));
-        in.leave();
-        return value;
+        return OffsetDateTime.of(readLocalDateTime(in), readZoneOffset(in));
     }
 
     /** Includes the offset, which disambiguates the repeated hour when clocks are set back. */
     static void write(Packer out, ZonedDateTime value) {
-        out.enterArray(4);
-        writeDateAndTime(out, value.toLocalDateTime());
+        write(out, value.toLocalDateTime());
         write(out, value.getOffset());
         writeZone(out, value.getZone());
-        out.leave();
     }
 
     /**
      * If the zone's rules have changed since the value was written, preserves the instant and adjusts the local time.
      */
     static ZonedDateTime readZonedDateTime(Unpacker in) {
-        in.enterArray(4);
-        var value = ZonedDateTime.ofInstant(readDateAndTime(in), readZoneOffset(in), readZone(in));
-        in.leave();
-        return value;
+        return ZonedDateTime.ofInstant(readLocalDateTime(in), readZoneOffset(in), readZone(in));
     }
 
     static void writeZone(Packer out, ZoneId value) {
@@ -162,39 +124,30 @@ final class Times {
     }
 
     static void write(Packer out, MonthDay value) {
-        writePair(out, value.getMonthValue(), value.getDayOfMonth());
+        out.packInt(value.getMonthValue());
+        out.packInt(value.getDayOfMonth());
     }
 
     static MonthDay readMonthDay(Unpacker in) {
-        in.enterArray(2);
-        var value = MonthDay.of(in.unpackInt(), in.unpackInt());
-        in.leave();
-        return value;
+        return MonthDay.of(in.unpackInt(), in.unpackInt());
     }
 
     static void write(Packer out, YearMonth value) {
-        writePair(out, value.getYear(), value.getMonthValue());
+        out.packInt(value.getYear());
+        out.packInt(value.getMonthValue());
     }
 
     static YearMonth readYearMonth(Unpacker in) {
-        in.enterArray(2);
-        var value = YearMonth.of(in.unpackInt(), in.unpackInt());
-        in.leave();
-        return value;
+        return YearMonth.of(in.unpackInt(), in.unpackInt());
     }
 
     static void write(Packer out, Period value) {
-        out.enterArray(3);
         out.packInt(value.getYears());
         out.packInt(value.getMonths());
         out.packInt(value.getDays());
-        out.leave();
     }
 
     static Period readPeriod(Unpacker in) {
-        in.enterArray(3);
-        var value = Period.of(in.unpackInt(), in.unpackInt(), in.unpackInt());
-        in.leave();
-        return value;
+        return Period.of(in.unpackInt(), in.unpackInt(), in.unpackInt());
     }
 }
