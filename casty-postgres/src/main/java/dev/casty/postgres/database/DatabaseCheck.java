@@ -66,12 +66,7 @@ public final class DatabaseCheck {
      * @throws IllegalStateException if the connection leads to another database
      */
     public String require(Connection connection, Supplier<String> rule) throws SQLException {
-        var actual = identityOf(new Session() {
-            @Override
-            public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
-                return PlainJdbc.queryOne(connection, sql, mapper);
-            }
-        });
+        var actual = identityOf(new PlainJdbc(connection)::queryUnprepared);
         if (!actual.matches(accepted) && actual.database().equals(accepted.database())) {
             try (var own = journal.connect()) {
                 identify(own);

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -26,7 +25,7 @@ import org.postgresql.jdbc.PgConnection;
  * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed
  * it. In SQL text, {@code {actor}} stands for the qualified name of that table.
  */
-public final class DatabaseConnection implements ConnectionHolder {
+public final class DatabaseConnection implements ConnectionHolder, Queries {
     /** Applications choose the filters and page sizes of view queries, so there can be any number of statements. */
     private static final int MAX_CACHED_STATEMENTS = 256;
 
@@ -205,9 +204,19 @@ public final class DatabaseConnection implements ConnectionHolder {
         this.isCurrent = isCurrent;
     }
 
+    /** Runs the work that makes a new connection usable, and abandons the connection if it fails. */
+    public <T> T setUp(ConnectionPool.Use<T> work) throws SQLException {
+        try {
+            return work.run(this);
+        } catch (SQLException | RuntimeException | Error e) {
+            abandon();
+            throw e;
+        }
+    }
+
     // ---- statements
 
-    /** Runs a statement and returns its rows. */
+    @Override
     public <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
         return rows(run(sql, parameters), mapper);
     }
@@ -264,29 +273,9 @@ public final class DatabaseConnection implements ConnectionHolder {
         return rows;
     }
 
-    /** Runs a statement that returns one row. */
-    public <T> T queryOne(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
-        return query(sql, mapper, parameters).getFirst();
-    }
-
-    /** Runs a statement and returns its first row, if there is one. */
-    public <T> Optional<T> queryFirst(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
-        return query(sql, mapper, parameters).stream().findFirst();
-    }
-
-    /** Runs a statement that returns one column of text. */
-    public List<String> queryStrings(String sql, Object... parameters) throws SQLException {
-        return query(sql, row -> row.getString(1), parameters);
-    }
-
     /** Returns whether a table exists. Its name is given without the prefix. */
     public boolean hasTable(String table) throws SQLException {
         return queryLong("SELECT count(to_regclass(?))", tables.name(table)) > 0;
-    }
-
-    /** Runs a statement that returns one number. */
-    public long queryLong(String sql, Object... parameters) throws SQLException {
-        return queryOne(sql, row -> row.getLong(1), parameters);
     }
 
     /** Runs a statement and returns the number of rows it has changed. */
@@ -307,7 +296,7 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     /** Returns one text value, which the session's own settings apply to. */
     String queryOutsideTransaction(String sql) throws SQLException {
-        return roundTrip(() -> PlainJdbc.queryOne(connection, sql, row -> row.getString(1)));
+        return roundTrip(() -> new PlainJdbc(connection).queryUnprepared(sql, row -> row.getString(1)));
     }
 
     /** Returns the statement, positioned at the result of {@code sql}. */

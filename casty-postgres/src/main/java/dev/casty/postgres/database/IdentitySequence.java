@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +48,6 @@ public record IdentitySequence(String table, String column, String highest, Stri
         }
     }
 
-    /** Runs queries on a connection of the journal or of the application. */
-    private interface Queries {
-        <T> List<T> run(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters) throws SQLException;
-    }
-
     /** Deals with the rows that were numbered while the sequence was behind. */
     public interface Damage {
         /** Runs while no row can be inserted. {@code last} is the number that the sequence has reached. */
@@ -65,7 +59,7 @@ public record IdentitySequence(String table, String column, String highest, Stri
      * before {@link #reconcile}. After a move, the connection fails as if it were broken.
      */
     public String pin(DatabaseConnection connection) throws SQLException {
-        var condition = incarnation(connection::query, connection.tables());
+        var condition = incarnation(connection, connection.tables());
         connection.restrict(condition);
         return condition;
     }
@@ -75,43 +69,30 @@ public record IdentitySequence(String table, String column, String highest, Stri
      * behind or the user may not find out.
      */
     public Optional<String> incarnationIfAhead(Connection transaction, Tables tables) throws SQLException {
-        var queries = queriesOn(transaction);
+        var queries = new PlainJdbc(transaction);
         var condition = incarnation(queries, tables);
         var sequence = find(queries, tables).filter(Sequence::isReadable);
         if (sequence.isEmpty()) {
             return Optional.empty();
         }
         var sql = "SELECT " + tables.expand(highest) + " <= (" + lastNumber(sequence.get()) + ")";
-        return queries.run(sql, row -> row.getBoolean(1)).getFirst() ? Optional.of(condition) : Optional.empty();
-    }
-
-    private static Queries queriesOn(Connection connection) {
-        return new Queries() {
-            @Override
-            public <T> List<T> run(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters)
-                    throws SQLException {
-                return PlainJdbc.query(connection, sql, mapper, parameters);
-            }
-        };
+        return queries.queryOne(sql, row -> row.getBoolean(1)) ? Optional.of(condition) : Optional.empty();
     }
 
     private String incarnation(Queries queries, Tables tables) throws SQLException {
-        return queries.run(
-                        INCARNATION,
-                        row -> "pg_postmaster_start_time() = '"
-                                + row.getObject(1, OffsetDateTime.class).toInstant() + "' AND pg_relation_filepath("
-                                + row.getLong(2) + "::oid) = " + Schema.literal(row.getString(3)),
-                        tables.name(table),
-                        column,
-                        tables.name("version"))
-                .getFirst();
+        return queries.queryOne(
+                INCARNATION,
+                row -> "pg_postmaster_start_time() = '"
+                        + row.getObject(1, OffsetDateTime.class).toInstant() + "' AND pg_relation_filepath("
+                        + row.getLong(2) + "::oid) = " + Schema.literal(row.getString(3)),
+                tables.name(table),
+                column,
+                tables.name("version"));
     }
 
     private Optional<Sequence> find(Queries queries, Tables tables) throws SQLException {
         var name = tables.name(table);
-        return queries.run(FIND, Sequence::read, name, name, column).stream()
-                .filter(Sequence::hasReadableTable)
-                .findFirst();
+        return queries.queryFirst(FIND, Sequence::read, name, name, column).filter(Sequence::hasReadableTable);
     }
 
     /**
@@ -123,7 +104,7 @@ public record IdentitySequence(String table, String column, String highest, Stri
     public Optional<String> reconcile(DatabaseConnection connection, boolean mayProbe, @Nullable Damage damage)
             throws SQLException {
         var name = connection.tables().name(table);
-        var sequence = find(connection::query, connection.tables()).orElse(null);
+        var sequence = find(connection, connection.tables()).orElse(null);
         if (sequence == null || !(sequence.isReadable() || mayProbe)) {
             return Optional.empty();
         }

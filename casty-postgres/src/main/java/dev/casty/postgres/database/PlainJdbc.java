@@ -6,12 +6,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Runs statements directly on a JDBC connection, without the settings and guards of a {@link DatabaseConnection}. */
-public final class PlainJdbc {
-    private PlainJdbc() {}
-
+public record PlainJdbc(Connection connection) implements Queries {
     /** Runs a prepared statement, and returns its rows if it has a result. */
-    public static <T> List<T> query(Connection connection, String sql, RowMapper<T> mapper, Object... parameters)
-            throws SQLException {
+    @Override
+    public <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
@@ -21,7 +19,7 @@ public final class PlainJdbc {
     }
 
     /** Runs a query that returns one row, without preparing it. */
-    static <T> T queryOne(Connection connection, String sql, RowMapper<T> mapper) throws SQLException {
+    <T> T queryUnprepared(String sql, RowMapper<T> mapper) throws SQLException {
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery(sql)) {
             row.next();

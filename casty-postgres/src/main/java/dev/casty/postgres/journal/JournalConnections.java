@@ -3,7 +3,6 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.catalog.Catalog;
-import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
@@ -211,7 +210,7 @@ final class JournalConnections implements AutoCloseable {
 
     /** Opens a connection for queries or registers. */
     DatabaseConnection connect(WriterLease lease) throws SQLException {
-        return withNewConnection(connection -> {
+        return connector.connect().setUp(connection -> {
             if (isShared) {
                 generations.join(connection);
             } else {
@@ -228,7 +227,7 @@ final class JournalConnections implements AutoCloseable {
 
     /** Opens a connection for the writer. */
     WriterSession renew(WriterLease lease) throws SQLException {
-        return withNewConnection(connection -> {
+        return connector.connect().setUp(connection -> {
             checkCatalog(connection);
             reconcileLog(connection);
             loggedClasses.register(connection);
@@ -242,16 +241,6 @@ final class JournalConnections implements AutoCloseable {
     private void reconcileLog(DatabaseConnection connection) throws SQLException {
         if (!readModels.emitters().isEmpty()) {
             LogReconciliation.require(connection);
-        }
-    }
-
-    private <T> T withNewConnection(ConnectionPool.Use<T> setup) throws SQLException {
-        var connection = connector.connect();
-        try {
-            return setup.run(connection);
-        } catch (SQLException | RuntimeException | Error e) {
-            connection.abandon();
-            throw e;
         }
     }
 

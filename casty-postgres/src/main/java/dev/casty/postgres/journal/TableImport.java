@@ -55,31 +55,23 @@ public final class TableImport implements AutoCloseable {
     }
 
     static TableImport begin(Database database, Duration lease) {
-        DatabaseConnection connection = null;
         try {
-            connection =
-                    database.connect(Purposes.IMPORT, opening -> new Migrator(opening).require(Schema.ACTORS, true));
-            var session = WriterLease.acquireExclusive(connection, lease);
-            connection.beginUnlimited("ISOLATION LEVEL READ COMMITTED");
-            if (!session.lease().hold(connection)) {
-                throw new JournalException("another process opened the tables at the same time. Try again");
-            }
-            connection.update("DELETE FROM {actor} WHERE deleted_at IS NOT NULL");
-            return new TableImport(connection, session);
+            return database.connect(Purposes.IMPORT, opening -> new Migrator(opening).require(Schema.ACTORS, true))
+                    .setUp(connection -> begin(connection, lease));
         } catch (SQLException e) {
-            abandon(connection);
             throw new JournalException(
                     "the tables " + database.describe() + " can't be filled: " + SqlErrorKind.describe(e), e);
-        } catch (RuntimeException | Error e) {
-            abandon(connection);
-            throw e;
         }
     }
 
-    private static void abandon(@Nullable DatabaseConnection connection) {
-        if (connection != null) {
-            connection.abandon();
+    private static TableImport begin(DatabaseConnection connection, Duration lease) throws SQLException {
+        var session = WriterLease.acquireExclusive(connection, lease);
+        connection.beginUnlimited("ISOLATION LEVEL READ COMMITTED");
+        if (!session.lease().hold(connection)) {
+            throw new JournalException("another process opened the tables at the same time. Try again");
         }
+        connection.update("DELETE FROM {actor} WHERE deleted_at IS NOT NULL");
+        return new TableImport(connection, session);
     }
 
     /**

@@ -45,23 +45,11 @@ public final class TableSnapshot implements AutoCloseable {
     }
 
     static TableSnapshot open(Database database, String location) {
-        DatabaseConnection connection = null;
         try {
-            connection = database.connect(Purposes.SNAPSHOT, Connector.Step.NONE);
-            boolean exists = new Migrator(connection).version() > 0;
-            if (!exists) {
-                throw new JournalException("there are no tables " + location
-                        + ". A journal creates them when it is first opened. If they have other names, add schema= or"
-                        + " prefix= to the URL");
-            }
-            connection.beginUnlimited("ISOLATION LEVEL REPEATABLE READ, READ ONLY");
-            return new TableSnapshot(connection, true);
+            return database.connect(Purposes.SNAPSHOT, Connector.Step.NONE)
+                    .setUp(connection -> begin(connection, location));
         } catch (SQLException e) {
-            abandon(connection);
             throw new JournalException("the tables " + location + " can't be read: " + SqlErrorKind.describe(e), e);
-        } catch (RuntimeException | Error e) {
-            abandon(connection);
-            throw e;
         }
     }
 
@@ -73,10 +61,14 @@ public final class TableSnapshot implements AutoCloseable {
         }
     }
 
-    private static void abandon(@Nullable DatabaseConnection connection) {
-        if (connection != null) {
-            connection.abandon();
+    private static TableSnapshot begin(DatabaseConnection connection, String location) throws SQLException {
+        if (new Migrator(connection).version() <= 0) {
+            throw new JournalException("there are no tables " + location
+                    + ". A journal creates them when it is first opened. If they have other names, add schema= or"
+                    + " prefix= to the URL");
         }
+        connection.beginUnlimited("ISOLATION LEVEL REPEATABLE READ, READ ONLY");
+        return new TableSnapshot(connection, true);
     }
 
     /** Reads within an open transaction, including its uncommitted rows. */
@@ -139,16 +131,12 @@ public final class TableSnapshot implements AutoCloseable {
 
     /** Visits all rows of requests, mostly actor by actor. Their paths lack the scope of a cluster. */
     public void forEachRequest(Consumer<RequestRow> visitor) {
-        if (hasRequestTable()) {
-            visit(() -> RequestPages.forEach(connection, visitor));
-        }
+        visitRequests(() -> RequestPages.forEach(connection, visitor));
     }
 
     /** Visits the rows of one actor's requests, in any order. */
     public void forEachRequest(String key, Consumer<RequestRow> visitor) {
-        if (hasRequestTable()) {
-            visit(() -> RequestPages.forEach(connection, key, visitor));
-        }
+        visitRequests(() -> RequestPages.forEach(connection, key, visitor));
     }
 
     public boolean hasLoggedEvents() {
@@ -188,11 +176,13 @@ public final class TableSnapshot implements AutoCloseable {
         void run() throws SQLException;
     }
 
-    private static void visit(Visit visit) {
-        query(() -> {
-            visit.run();
-            return true;
-        });
+    private void visitRequests(Visit visit) {
+        if (hasRequestTable()) {
+            query(() -> {
+                visit.run();
+                return true;
+            });
+        }
     }
 
     private static <T> T query(DatabaseConnection.Work<T> query) {

@@ -264,13 +264,8 @@ final class ProjectionCursor implements LogStore.Cursor {
             throws Exception {
         var partitions = locked.partitions();
         int windowSize = limit * partitions.count() / partitions.positions().size();
-        var window = session.query(
-                        WINDOW,
-                        row -> new Window(row.getLong(1), row.getLong(2)),
-                        partitions.start(),
-                        horizon.id,
-                        windowSize)
-                .getFirst();
+        var window = session.queryOne(
+                WINDOW, row -> new Window(row.getLong(1), row.getLong(2)), partitions.start(), horizon.id, windowSize);
         if (window.count() == 0) {
             return Advance.IDLE;
         } else if (window.end() - partitions.start() > window.count() && !horizon.isKnown()) {
@@ -386,7 +381,7 @@ final class ProjectionCursor implements LogStore.Cursor {
     }
 
     private List<String> writers(ProjectionSession session) throws SQLException {
-        return session.query(WRITERS, row -> row.getString(1), tables.name("event"));
+        return session.queryStrings(WRITERS, tables.name("event"));
     }
 
     @Override
@@ -431,8 +426,7 @@ final class ProjectionCursor implements LogStore.Cursor {
     public void rebuild(boolean acceptsPurged, LogStore.Reset reset) throws Exception {
         var emitters = projection.emitters().toArray(String[]::new);
         inTransaction(false, (session, connection) -> {
-            var purged =
-                    session.query(PostgresEventLog.LOCK_AND_FIND_PURGED, row -> row.getString(1), (Object) emitters);
+            var purged = session.queryStrings(PostgresEventLog.LOCK_AND_FIND_PURGED, (Object) emitters);
             ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purged);
             session.update("SELECT FROM {projection} WHERE name = ? ORDER BY partition FOR UPDATE", projection.name());
             reset.run(() -> connection);

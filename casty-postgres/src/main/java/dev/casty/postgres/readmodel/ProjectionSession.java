@@ -4,6 +4,7 @@ import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.PlainJdbc;
 import dev.casty.postgres.database.Poolers;
+import dev.casty.postgres.database.Queries;
 import dev.casty.postgres.database.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PgConnection;
 
 /** Casty's statements within one transaction of a projection, on a connection that the application may own. */
-final class ProjectionSession {
+final class ProjectionSession implements Queries {
     /**
      * The timeouts free the position's lock if the process is
      * paused, and before the network timeout leaves a waiting backend behind. PostgreSQL evaluates a held cursor at the commit,
@@ -141,9 +142,8 @@ final class ProjectionSession {
 
     /** Describes a table that this transaction has used, and whose behavior depends on where the transaction ends. */
     Optional<String> commitDependentTable() throws SQLException {
-        return query(COMMIT_DEPENDENT, row -> row.getString(1), TransactionScopedSql.STATE, TransactionScopedSql.TIME)
-                .stream()
-                .findFirst();
+        return queryFirst(
+                COMMIT_DEPENDENT, row -> row.getString(1), TransactionScopedSql.STATE, TransactionScopedSql.TIME);
     }
 
     boolean isParallel() {
@@ -152,8 +152,7 @@ final class ProjectionSession {
 
     /** Returns whether the handlers have taken an advisory lock, a table lock or, if those count, a row lock. */
     boolean hasLocks(boolean countsRowLocks) throws SQLException {
-        return query(HAS_LOCKS, row -> row.getBoolean(1), tables.name("projection"), countsRowLocks)
-                .getFirst();
+        return queryOne(HAS_LOCKS, row -> row.getBoolean(1), tables.name("projection"), countsRowLocks);
     }
 
     /** Allows the commit. It fails like {@link #requireOpen}. */
@@ -162,7 +161,7 @@ final class ProjectionSession {
     }
 
     long transactionId() throws SQLException {
-        return query("SELECT txid_current()", row -> row.getLong(1)).getFirst();
+        return queryLong("SELECT txid_current()");
     }
 
     private void useCursor(String command) throws SQLException {
@@ -184,8 +183,10 @@ final class ProjectionSession {
     }
 
     /** Runs a statement, and returns its rows if it has any. */
-    <T> List<T> query(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters) throws SQLException {
-        return PlainJdbc.query(connection, tables.expand(sql), mapper, parameters);
+    @Override
+    public <T> List<T> query(String sql, DatabaseConnection.RowMapper<T> mapper, Object... parameters)
+            throws SQLException {
+        return new PlainJdbc(connection).query(tables.expand(sql), mapper, parameters);
     }
 
     void update(String sql, Object... parameters) throws SQLException {

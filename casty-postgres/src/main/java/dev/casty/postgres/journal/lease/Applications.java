@@ -59,7 +59,7 @@ public final class Applications {
     }
 
     static Release releaseOf(DatabaseConnection connection, long id) throws SQLException {
-        var names = connection.query("SELECT name FROM {writer} WHERE id = ?", row -> row.getString(1), -id);
+        var names = connection.queryStrings("SELECT name FROM {writer} WHERE id = ?", -id);
         return Release.parse(names.stream().flatMap(String::lines).toList());
     }
 
