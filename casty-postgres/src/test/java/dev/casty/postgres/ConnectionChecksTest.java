@@ -115,8 +115,8 @@ class ConnectionChecksTest {
             sql.run("REVOKE DELETE ON $.casty_actor FROM $; REVOKE INSERT, UPDATE, DELETE ON $.casty_version FROM $");
             var database = new Database(DataSources.of(user.url), new Tables(sql.schema(), "casty_"), Eventually.LIMIT);
 
-            try (var open =
-                    PostgresLog.open(database, new OpenOptions(Eventually.LIMIT, Schema.ACTORS, false, 1, false))) {
+            try (var open = PostgresLog.open(
+                    database, new OpenOptions(Eventually.LIMIT, Schema.ACTORS, false, 1, false, false))) {
                 append(open, "/a", 1, Kind.CHANGE, "one").join();
                 append(open, "/a", 2, Kind.SNAPSHOT, "whole").join();
 

@@ -33,7 +33,7 @@ class TableVersionsTest {
     private OpenJournal openWithoutStates() {
         return PostgresLog.open(
                 new Database(DataSources.of(TestDatabase.url()), new Tables(schema, "casty_"), TIMEOUT),
-                new OpenOptions(TIMEOUT, Schema.ACTORS, true, 1, false));
+                new OpenOptions(TIMEOUT, Schema.ACTORS, true, 1, false, false));
     }
 
     /** Returns the first value of a statement's result; {@code $} stands for the schema. */

@@ -16,11 +16,6 @@ public record OpenOptions(
         Duration lease, int version, boolean migrates, int readers, boolean isTool, boolean handsOver) {
     private static final int HEARTBEATS_PER_LEASE = 5;
 
-    /** Creates options without a handover. */
-    public OpenOptions(Duration lease, int version, boolean migrates, int readers, boolean isTool) {
-        this(lease, version, migrates, readers, isTool, false);
-    }
-
     Duration heartbeat() {
         return lease.dividedBy(HEARTBEATS_PER_LEASE);
     }

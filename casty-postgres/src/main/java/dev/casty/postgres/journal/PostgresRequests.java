@@ -17,18 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** The {@code once} requests in tables of version 4. Their rows are inserted by the batches. Thread-safe. */
-final class PostgresRequests implements RequestStore {
-    private final RequestTableWatch table;
-    private final GroupCommitWriter writer;
-    private final RequestPurger purger;
-    private final Query.Context context;
-
-    PostgresRequests(RequestTableWatch table, GroupCommitWriter writer, RequestPurger purger, Query.Context context) {
-        this.table = table;
-        this.writer = writer;
-        this.purger = purger;
-        this.context = context;
-    }
+record PostgresRequests(RequestTableWatch table, GroupCommitWriter writer, RequestPurger purger, Query.Context context)
+        implements RequestStore {
 
     @Override
     public boolean isEnabled() {
@@ -56,7 +46,7 @@ final class PostgresRequests implements RequestStore {
     public void erase(String actor) {
         var rest = Optional.of(Range.of(actor));
         while (rest.isPresent()) {
-            rest = await(new ErasePage(actor, rest.orElseThrow(), context));
+            rest = await(erasePage(actor, rest.orElseThrow()));
         }
     }
 
@@ -65,27 +55,21 @@ final class PostgresRequests implements RequestStore {
         return query.await();
     }
 
-    private static final class ErasePage extends Query<Optional<Range>> {
-        private final String actor;
-        private final Range range;
+    /** Returns a query that erases the first page of the range, and whose result is the remaining range. */
+    private Query<Optional<Range>> erasePage(String actor, Range range) {
+        return new Query<>(context) {
+            @Override
+            public Optional<Range> execute(DatabaseConnection connection) throws SQLException {
+                return TableFormat.hasRequestTable(connection)
+                        ? RequestPages.erase(connection, actor, range)
+                        : Optional.empty();
+            }
 
-        ErasePage(String actor, Range range, Context context) {
-            super(context);
-            this.actor = actor;
-            this.range = range;
-        }
-
-        @Override
-        public Optional<Range> execute(DatabaseConnection connection) throws SQLException {
-            return TableFormat.hasRequestTable(connection)
-                    ? RequestPages.erase(connection, actor, range)
-                    : Optional.empty();
-        }
-
-        @Override
-        public boolean dependsOn(EntryRun run) {
-            return run.requests().stream().anyMatch(each -> each.actor().equals(actor));
-        }
+            @Override
+            public boolean dependsOn(EntryRun run) {
+                return run.requests().stream().anyMatch(each -> each.actor().equals(actor));
+            }
+        };
     }
 
     @Override

@@ -129,12 +129,9 @@ final class RegisterWriter implements AutoCloseable {
             runs.stream()
                     .filter(each -> !written.contains(each.key()))
                     .forEach(each -> each.refuseAsOutOfSequence(false));
-        } catch (SQLException e) {
-            var cause = failure(e);
-            writes.forEach(each -> each.commit().refuse(cause));
-        } catch (RuntimeException | Error e) {
+        } catch (SQLException | RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
-            var cause = failure(SqlErrorKind.unexpected(e));
+            var cause = failure(e instanceof SQLException known ? known : SqlErrorKind.unexpected(e));
             writes.forEach(each -> each.commit().refuse(cause));
         }
         writes.forEach(each -> each.commit().complete());

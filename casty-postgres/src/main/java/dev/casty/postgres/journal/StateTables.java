@@ -127,7 +127,7 @@ public final class StateTables {
 
     /** Returns the journal, for exclusive use. */
     public Journal journal() {
-        return () -> PostgresLog.open(database, new OpenOptions(LEASE, Schema.ACTORS, true, 1, true));
+        return () -> PostgresLog.open(database, new OpenOptions(LEASE, Schema.ACTORS, true, 1, true, false));
     }
 
     /**

@@ -51,11 +51,6 @@ public abstract class Query<T> implements QueuedTask {
         return false;
     }
 
-    @Override
-    public long bytes() {
-        return 0;
-    }
-
     public CompletableFuture<T> result() {
         return result;
     }

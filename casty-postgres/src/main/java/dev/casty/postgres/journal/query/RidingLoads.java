@@ -41,11 +41,6 @@ public final class RidingLoads implements AutoCloseable {
         ActorQuery<?> take() {
             return query.getAndSet(null);
         }
-
-        @Override
-        public long bytes() {
-            return 0;
-        }
     }
 
     /** Starts the watchdog, which acts after one to two times {@code maxWait}. */

@@ -2,6 +2,8 @@ package dev.casty.postgres.journal.queue;
 
 /** An element of a {@link TaskQueue}. */
 public interface QueuedTask {
-    /** Returns the approximate memory that the task occupies while it waits. */
-    long bytes();
+    /** Returns the approximate memory that the task occupies while it waits, or zero if that is negligible. */
+    default long bytes() {
+        return 0;
+    }
 }

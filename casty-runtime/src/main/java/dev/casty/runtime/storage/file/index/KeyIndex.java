@@ -153,10 +153,11 @@ public final class KeyIndex {
     private Stream<IndexedKey> all(Predicate<byte[]> filter) {
         return Stream.concat(
                 hot.all().stream(),
-                cold.all()
-                        .filter(each -> filter.test(each.getValue().value()))
-                        .map(each -> IndexedKeyCodec.read(
-                                each.getKey(), each.getValue().value())));
+                cold.all().filter(each -> filter.test(each.getValue().value())).map(KeyIndex::decode));
+    }
+
+    private static IndexedKey decode(Map.Entry<String, Packed> key) {
+        return IndexedKeyCodec.read(key.getKey(), key.getValue().value());
     }
 
     /** Returns a superset of the keys that are deleted or incomplete. */
@@ -367,9 +368,7 @@ public final class KeyIndex {
         var scan = KeyScan.of(prefix, cursor, limit, size());
         var keys = Stream.concat(
                 hot.all().stream().filter(each -> scan.includes(each.key)),
-                cold.in(scan)
-                        .map(each -> IndexedKeyCodec.read(
-                                each.getKey(), each.getValue().value())));
+                cold.in(scan).map(KeyIndex::decode));
         return scan.page(keys.filter(KeyIndex::hasState).map(each -> each.key).toList());
     }
 

@@ -234,13 +234,8 @@ public final class RecordFormat {
 
     /** Computes the CRC that a record must have at this location, ignoring the CRC stored in it. */
     public static int crc(long segment, int offset, ByteBuffer record) {
-        return crc(
-                segment,
-                offset,
-                record.getInt(0),
-                record.getInt(8),
-                record.getInt(12),
-                record.slice(HEADER_BYTES, record.limit() - HEADER_BYTES));
+        var body = record.slice(HEADER_BYTES, record.limit() - HEADER_BYTES);
+        return crc(segment, offset, record.getInt(0), record.getInt(8), record.getInt(12), body);
     }
 
     private static int crc(long segment, int offset, int length, int previousCrc, int batch, ByteBuffer body) {
