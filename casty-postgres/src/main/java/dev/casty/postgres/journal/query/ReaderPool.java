@@ -4,7 +4,7 @@ import dev.casty.journal.Obstacle;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.queue.TaskQueue;
-import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.runtime.time.Threads;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
-import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.runtime.time.Threads;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -15,6 +15,7 @@ import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.SyncMark;
 import dev.casty.runtime.storage.journal.Scrubbing;
+import dev.casty.runtime.time.Threads;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.io.Closeable;
@@ -299,17 +300,7 @@ public final class FileLog implements CommitJournal, Scrubbing {
     @Override
     public void close() {
         queue.close();
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.join(thread);
     }
 
     // ---- The journal thread

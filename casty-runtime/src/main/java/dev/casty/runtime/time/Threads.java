@@ -1,4 +1,4 @@
-package dev.casty.postgres.journal.queue;
+package dev.casty.runtime.time;
 
 /** Joins threads without being interrupted. */
 public final class Threads {
