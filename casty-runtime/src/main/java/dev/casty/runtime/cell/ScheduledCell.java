@@ -17,6 +17,7 @@ import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.Admission;
 import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.CellStats;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -147,6 +148,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         int epoch = ListenerEpoch.current();
         if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch))
                 && !OriginMark.isInUse()
+                && !TransactionBlock.isRunning()
                 && EffectHolder.current() == null) {
             deliver(element);
         } else {
