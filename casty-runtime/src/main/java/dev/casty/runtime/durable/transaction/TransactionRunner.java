@@ -83,6 +83,13 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
                 participants.stream().map(GeneratedRef::path).toList();
         private final boolean mayReject =
                 participants.stream().allMatch(each -> LoadShedder.mayReject(each.actorType()));
+
+        /**
+         * Whether the transaction may wait for others, or fail with them, in more cases than its asks require. With older
+         * defaults, a block without an id is not retried, and may read its participants' rows with its own SQL.
+         */
+        private final boolean mayDependOnOthers = mayReject || !id.isEmpty();
+
         private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
         private final long deadlineNanos;
         private final @Nullable TransactionObserver observer;
@@ -146,7 +153,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             var backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
             while (true) {
                 // A transaction with an id holds all of its participants in any case.
-                var entrance = new Entrance(transactions, participants, id, mayReject || !id.isEmpty(), deadlineNanos);
+                var entrance = new Entrance(transactions, participants, id, mayDependOnOthers, deadlineNanos);
                 var coordinator =
                         new Coordinator(transactions, entrance, participants, newAttempt(), deadlineNanos, observer);
                 try {
@@ -166,7 +173,8 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         private Attempt newAttempt() {
             boolean isRepetition = ageMillis > 0 || outcome == Outcome.IN_DOUBT;
             // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
-            boolean followsQueued = transactions.holds().haveOneQueue()
+            boolean followsQueued = mayDependOnOthers
+                    && transactions.holds().haveOneQueue()
                     && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
             return transactions.newAttempt(
                     id, isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0, followsQueued);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** In a single process, a transaction may follow another one whose commit is only queued. Account 1 begins with 100 cents, and 2 to 4 with 1. */
+/** In a single process, a transaction with an id may follow another one whose commit is only queued. Account 1 begins with 100 cents, and 2 to 4 with 1. */
 class QueuedCommitsTest {
     private final GatedJournal journal = new GatedJournal(new SharedMemoryJournal().open());
     private final ActorSystem system = ActorSystem.builder()
@@ -34,6 +34,9 @@ class QueuedCommitsTest {
             .build();
     private final List<SystemEvent> events = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> hasAsked = new CompletableFuture<>();
+
+    /** The balances that the attempts of a block have seen. */
+    private final List<Long> replies = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void openAccounts() {
@@ -99,12 +102,12 @@ class QueuedCommitsTest {
                 .until(() -> held() == actors);
     }
 
-    private static void assertAborted(boolean isTemporary, CompletableFuture<?> transaction) {
+    private static void assertAbortedPermanently(CompletableFuture<?> transaction) {
         assertThatThrownBy(transaction::join)
                 .cause()
                 .isInstanceOfSatisfying(
                         TransactionAbortedException.class,
-                        e -> assertThat(e.isTemporary()).isEqualTo(isTemporary));
+                        e -> assertThat(e.isTemporary()).isFalse());
     }
 
     @Test
@@ -132,20 +135,20 @@ class QueuedCommitsTest {
     }
 
     @Test
-    void aRefusedCommitAbortsItsDependentsTemporarilyAndLosesNoPlainMessage() {
+    void aRefusedCommitMakesItsDependentsRetryAndLosesNoPlainMessage() {
         var refused = queued(1, move("", 1, 2, 50));
-        var dependent = queued(2, move("", 2, 3, 30));
-        var retried = queued(3, move("a", 3, 4, 1));
+        var dependent = queued(2, move("a", 2, 3, 1));
+        var indirect = queued(3, move("b", 3, 4, 1));
         account(2).send(new Account.Credit(1_000));
         var read = account(1).askAsync(new Account.Balance());
 
         journal.refuseFirst();
 
-        assertAborted(false, refused);
-        assertAborted(true, dependent);
-        assertThat(retried.join()).isEqualTo(2);
+        assertAbortedPermanently(refused);
+        dependent.join();
+        assertThat(indirect.join()).isEqualTo(2);
         assertThat(read.join()).isEqualTo(100);
-        assertThat(balances()).containsExactly(100L, 1_001L, 0L, 2L);
+        assertThat(balances()).containsExactly(100L, 1_000L, 1L, 2L);
     }
 
     @Actor
@@ -172,8 +175,8 @@ class QueuedCommitsTest {
         var meter = MeterRef.of(system, 1);
         var unused = queued(1, move("", 1, 2, 50));
         var next = CompletableFuture.supplyAsync(
-                () -> system.transaction(account(2), meter).call(tx -> {
-                    account(2).within(tx).ask(new Account.Credit(1));
+                () -> system.transaction(account(2), meter).once("a").call(tx -> {
+                    replies.add(account(2).within(tx).ask(new Account.Credit(1)));
                     hasAsked.complete(true);
                     return meter.within(tx).ask(new Meter.Count());
                 }),
@@ -183,6 +186,7 @@ class QueuedCommitsTest {
         journal.refuseFirst();
 
         assertThat(next.join()).isOne();
+        assertThat(replies).containsExactly(2L);
         assertThat(meter.ask(new Meter.Count())).isEqualTo(2);
     }
 
@@ -212,7 +216,7 @@ class QueuedCommitsTest {
     @Test
     void anExceptionOfTheBlockWaitsForTheStateThatItRestsOn() {
         var unused = queued(1, move("", 1, 2, 50));
-        var next = start("", 2, 3, tx -> {
+        var next = start("a", 2, 3, tx -> {
             long balance = account(2).within(tx).ask(new Account.Credit(1));
             hasAsked.complete(true);
             throw new IllegalStateException("the balance is " + balance);
@@ -221,13 +225,13 @@ class QueuedCommitsTest {
 
         journal.refuseFirst();
 
-        assertAborted(true, next);
+        assertThatThrownBy(next::join).cause().hasMessage("the balance is 2");
     }
 
     @Test
-    void aFailedAskIsTemporaryIfAnEarlierReplyRestsOnARefusedCommit() {
+    void aFailedAskIsRetriedIfAnEarlierReplyRestsOnARefusedCommit() {
         var unused = queued(1, move("", 1, 2, 50));
-        var next = start("", 2, 3, tx -> {
+        var next = start("a", 2, 3, tx -> {
             long balance = account(2).within(tx).ask(new Account.Credit(1));
             hasAsked.complete(true);
             return account(balance > 50 ? 4 : 3).within(tx).ask(new Account.Credit(1));
@@ -236,14 +240,14 @@ class QueuedCommitsTest {
 
         journal.refuseFirst();
 
-        assertAborted(true, next);
+        assertThat(next.join()).isEqualTo(2);
     }
 
     @Test
     void aQuerySeesTheQueuedCommitsOfItsParticipants() {
         var unused = queued(1, move("", 1, 2, 50));
         var next = start(
-                "",
+                "a",
                 2,
                 3,
                 tx -> AccountRef.view(system).stream()
@@ -259,13 +263,13 @@ class QueuedCommitsTest {
     @Test
     void withOlderDefaultsAReadIsAnsweredFromStoredState() {
         var unused = queued(1, move("", 1, 2, 50));
-        var next = start("", 2, 3, tx -> hasAsked.complete(account(2).within(tx).ask(new Account.Balance()) > 0));
+        var next = start("a", 2, 3, tx -> replies.add(account(2).within(tx).ask(new Account.Balance())));
         awaitHeld(1);
 
         journal.refuseFirst();
 
-        assertAborted(true, next);
-        assertThat(hasAsked).isNotDone();
+        next.join();
+        assertThat(replies).containsExactly(1L);
     }
 
     @Test
@@ -279,7 +283,7 @@ class QueuedCommitsTest {
 
         journal.refuseFirst();
 
-        assertAborted(false, refused);
+        assertAbortedPermanently(refused);
         assertThat(balances()).containsExactly(100L, 1L, 1L, 1L);
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Runs a {@link Rush} for each seed. Even seeds use version 3 of the defaults, whose reads don't wait for queued commits until the block ends. */
+/** Runs a {@link Rush} for each seed. Even seeds use version 3 of the defaults, with which reads, and transactions without an id, follow queued commits too. */
 @Slow
 class ContentionTest {
     private static final String PACKAGE = ContentionTest.class.getPackageName();

@@ -24,6 +24,7 @@ import dev.casty.transaction.Transaction;
 import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -38,6 +39,7 @@ class SlowCommitsTest {
     private static final Purse.Book CREDIT = new Purse.Book(1, "", Purse.Echo.NONE);
 
     private boolean refusesNext;
+    private int storedCommits;
 
     @Actor
     @Durable
@@ -93,6 +95,7 @@ class SlowCommitsTest {
                 commit.receipt().failed(new JournalException("refused"));
             } else {
                 commit.submitTo(storage);
+                storedCommits++;
             }
         }
     }
@@ -131,20 +134,50 @@ class SlowCommitsTest {
     }
 
     @Test
-    void aFailureThatMayRestOnARefusedCommitIsTemporary() {
+    void aFailureThatMayRestOnARefusedCommitIsRetried() {
         simulate((sim, purses) -> {
             var unused = queueCredits(sim, purses);
+            var second = sim.system().transaction(purses.get(1), purses.get(2)).once("second");
+            var seen = new ArrayList<Access>();
             refusesNext = true;
 
-            assertThatThrownBy(() -> sim.system()
-                            .transaction(purses.get(1), purses.get(2))
-                            .run(tx -> {
-                                purses.get(1).within(tx).ask(CREDIT);
-                                purses.get(2).within(tx).ask(new Purse.Fail());
-                            }))
-                    .isInstanceOfSatisfying(
-                            TransactionAbortedException.class,
-                            e -> assertThat(e.isTemporary()).isTrue());
+            assertThatThrownBy(() -> second.run(tx -> {
+                        seen.add(purses.get(1).within(tx).ask(CREDIT));
+                        purses.get(2).within(tx).ask(new Purse.Fail());
+                    }))
+                    .isInstanceOf(TransactionAbortedException.class);
+
+            assertThat(seen).map(Access::balance).containsExactly(2L, 1L);
+        });
+    }
+
+    @Test
+    void withOlderDefaultsABlockWithoutAnIdFindsTheEarlierCommitInTheStorage() {
+        simulate((sim, purses) -> {
+            var unused = queueCredits(sim, purses);
+            int before = storedCommits;
+
+            int afterAsk = sim.system().transaction(purses.get(1)).call(tx -> {
+                purses.get(1).within(tx).ask(CREDIT);
+                return storedCommits;
+            });
+
+            assertThat(afterAsk).isEqualTo(before + 1);
+        });
+    }
+
+    @Test
+    void withOlderDefaultsATransactionWithoutAnIdSurvivesTheRefusalOfTheEarlierCommit() {
+        simulate((sim, purses) -> {
+            var first = queueCredits(sim, purses);
+            refusesNext = true;
+
+            var seen = sim.system()
+                    .transaction(purses.get(1))
+                    .call(tx -> purses.get(1).within(tx).ask(CREDIT));
+
+            assertThat(seen.balance()).isOne();
+            assertThat(first).isCompletedExceptionally();
         });
     }
 
@@ -160,6 +193,7 @@ class SlowCommitsTest {
 
             long tickets = sim.system()
                     .transaction(booth)
+                    .once("second")
                     .call(tx -> booth.history().stream().count());
 
             assertThat(tickets).isOne();
