@@ -14,18 +14,15 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.storage.commit.Commit;
-import dev.casty.transaction.TransactionAbortedException;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The unit of work of a durable actor. Every message, hook, callback and piece of bookkeeping runs as a turn, which happens
- * whole or leaves no trace. A transaction is one turn with several messages. There is one instance for each activation, and it
- * is confined to the actor's thread.
+ * whole or leaves no trace. A transaction is one turn with several messages, which {@link TransactionTurns} begins and ends.
+ * There is one instance for each activation, and it is confined to the actor's thread.
  *
  * <p>A turn collects first and acts later. Its changes to the state are detected when it ends, and its outgoing effects wait
  * in {@link DeferredEffects} until those are durable. Its actions in memory are {@link Intents}: one that ends earlier work
@@ -66,7 +63,8 @@ public final class Turn {
     /** The cause of a rollback after which the instance has to be replaced nonetheless. */
     private @Nullable Throwable staleCause;
 
-    private boolean hasQueuedCommits;
+    /** Created on first use, because most actors take part in no transaction. */
+    private @Nullable TransactionTurns transactions;
 
     public Turn(TurnHost actor, Persistence persistence) {
         this.actor = actor;
@@ -112,7 +110,7 @@ public final class Turn {
         boolean isHeld = isInTransaction();
         if (!isHeld) {
             prepareIfMarked();
-            effects().begin();
+            begin();
         }
         var ending = asIntended(actor.invoke(input));
         try {
@@ -124,7 +122,6 @@ public final class Turn {
         }
         input.ended(actor, ending);
         if (ending instanceof Ending.Failed(var cause)) {
-
             var failure = isHeld
                     ? new ActorFailure(cause, actor.current())
                     : new ActorFailure(cause, actor.current(), input.way().isRetried(), input.effectId());
@@ -194,7 +191,7 @@ public final class Turn {
 
     /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */
     public void run(Hook body) throws Throwable {
-        effects().begin();
+        begin();
         body.run();
         if (discardsEffects()) {
             // A reply that another thread sends during the hook fails too, and its caller must see a rejected write.
@@ -217,7 +214,7 @@ public final class Turn {
      * @param then released when the entry, and every entry before it, is durable
      */
     public void commit(@Nullable Object instance, List<DeferredEffect> then) {
-        effects().begin();
+        begin();
         then.forEach(effects()::hold);
         try {
             persistence.appendBookkeeping(ifCurrent(instance), writes());
@@ -236,7 +233,7 @@ public final class Turn {
      */
     public @Nullable JournalException settle(@Nullable Object instance) {
         if (effects().awaitsDetection()) {
-            effects().begin();
+            begin();
             try {
                 persistence.append(ifCurrent(instance), Intents.NONE);
                 finish();
@@ -252,8 +249,8 @@ public final class Turn {
         commitEmpty(List.of());
     }
 
-    private void commitEmpty(List<DeferredEffect> output) {
-        effects().begin();
+    void commitEmpty(List<DeferredEffect> output) {
+        begin();
         output.forEach(effects()::hold);
         try {
             append();
@@ -273,7 +270,11 @@ public final class Turn {
 
     // ---- collecting
 
-    private Intents collected() {
+    void begin() {
+        effects().begin();
+    }
+
+    Intents collected() {
         return intents == null ? Intents.NONE : intents;
     }
 
@@ -437,7 +438,7 @@ public final class Turn {
         finish();
     }
 
-    private void act() {
+    void act() {
         if (intents != null) {
             intents.act();
         }
@@ -446,7 +447,7 @@ public final class Turn {
         }
     }
 
-    private void append() {
+    void append() {
         persistence.append(ifCurrent(actor.instance()), writes());
     }
 
@@ -462,7 +463,7 @@ public final class Turn {
     }
 
     /** Ends the turn. Its effects now wait for the last change. */
-    private void finish() {
+    void finish() {
         var done = collected();
         intents = null;
         if (done.deletes) {
@@ -477,7 +478,7 @@ public final class Turn {
     /** Commits what the running handler has done so far, and blocks until that is durable. */
     public void checkpoint() {
         commit();
-        effects().begin();
+        begin();
         persistence.awaitWrites();
     }
 
@@ -521,12 +522,31 @@ public final class Turn {
         staleCause = isStale && staleCause == null ? cause : staleCause;
     }
 
+    /** Undoes a transaction that has not been prepared. {@link TransactionTurns#end} must follow. */
+    public void rollBackTransaction(Throwable cause) {
+        if (!collected().isIrreversible && tryToRestore(cause)) {
+            finish();
+        } else {
+            fail(cause);
+            staleCause = cause;
+        }
+    }
+
+    private boolean tryToRestore(Throwable cause) {
+        try {
+            restore(cause, false);
+            return staleCause == null;
+        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
+            return false;
+        }
+    }
+
     /** Whether a rollback has had to replace these behaviors, so that the changes of their callbacks would be lost. */
-    private boolean wereRecreated(List<Behavior> behaviors) {
+    boolean wereRecreated(List<Behavior> behaviors) {
         return !behaviors.isEmpty() && actor.behaviors().stream().noneMatch(each -> each == behaviors.getFirst());
     }
 
-    private void replaceIfStale() {
+    void replaceIfStale() {
         var cause = staleCause;
         if (cause != null) {
             staleCause = null;
@@ -538,6 +558,15 @@ public final class Turn {
     /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
     public void abandonInstance() {
         fields = fields == Fields.CURRENT ? Fields.ROLLED_BACK : fields;
+    }
+
+    /** Like {@link #abandonInstance}, for fields with the changes of a transaction that is not known to be committed. */
+    void abortInstance() {
+        fields = Fields.ABORTED;
+    }
+
+    boolean isInstanceAbandoned() {
+        return fields != Fields.CURRENT;
     }
 
     /** Discards the running turn, if there is one. Its changes to the fields are discarded with the instance. */
@@ -568,91 +597,15 @@ public final class Turn {
         return effects().isInTransaction();
     }
 
-    /** Stores the random initial values of an actor without a state, which even an aborted transaction may reveal. */
-    public void beforeTransaction() {
-        if (!persistence.exists()) {
-            commitEmpty(List.of(DeferredEffect.of(() -> {})));
+    public TransactionTurns transactions() {
+        if (transactions == null) {
+            transactions = new TransactionTurns(this);
         }
-    }
-
-    /** Begins the turn in which a transaction's messages {@linkplain #run(Input) run}. */
-    public void beginTransaction() {
-        var lookups = persistence.lookups();
-        if (lookups != null) {
-            lookups.numberRecent();
-        }
-        persistence.keepBaselines(actor.instance());
-        effects().begin();
-        effects().setInTransaction(true);
-    }
-
-    /** Passes the turn's entries to a stage instead of the journal, and leaves the turn open until their outcome is known. */
-    public void prepare(Consumer<Commit> stage) {
-        persistence.stage(this::append, stage);
-    }
-
-    /** Undoes a transaction that has not been prepared. {@link #endTransaction} must follow. */
-    public void rollBackTransaction(Throwable cause) {
-        if (!collected().isIrreversible && tryToRestore(cause)) {
-            finish();
-        } else {
-            fail(cause);
-            staleCause = cause;
-        }
-    }
-
-    private boolean tryToRestore(Throwable cause) {
-        try {
-            restore(cause, false);
-            return staleCause == null;
-        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
-            return false;
-        }
-    }
-
-    /** Ends a transaction that has been committed or rolled back. The task completes the receipts of its entries. */
-    public void endTransaction(Runnable acknowledge) {
-        effects().setInTransaction(false);
-        act();
-        acknowledge.run();
-        if (effects().isHolding()) {
-            finish();
-        }
-        replaceIfStale();
-    }
-
-    /** Undoes a transaction whose prepared entries have been dropped, by reading the state again. */
-    public void abortPrepared(Throwable cause) {
-        boolean needsRestart =
-                fields != Fields.CURRENT || actor.actorType().mayHoldDerivedState() || collected().isIrreversible;
-        collected().resetStack();
-        var behaviors = actor.behaviors();
-        fields = Fields.ABORTED;
-        fail(cause);
-        persistence.settle();
-        if (!needsRestart) {
-            actor.reload(cause);
-        }
-        if (needsRestart || wereRecreated(behaviors)) {
-            actor.replaceInstance(cause);
-        }
-    }
-
-    // ---- transactions that end when their commit is queued
-
-    /** Whether {@link #abortPrepared} can still undo the prepared transaction after its turn has ended. */
-    public boolean canAbortLater() {
-        return effects().isHolding() && !collected().hasActions() && !collected().isIrreversible;
-    }
-
-    /** Ends a prepared transaction before its outcome is known. Only other transactions may follow until then, because they can be aborted too. */
-    public void endQueued() {
-        hasQueuedCommits = true;
-        endTransaction(() -> {});
+        return transactions;
     }
 
     public boolean hasQueuedCommits() {
-        return hasQueuedCommits;
+        return transactions != null && transactions.hasQueuedCommits();
     }
 
     /** Returns whether a message must wait for {@link #settleQueuedCommits}, which is then requested. */
@@ -666,23 +619,8 @@ public final class Turn {
 
     /** Blocks until the queued commits have an outcome, and undoes those that have failed. */
     public void settleQueuedCommits() {
-        if (!hasQueuedCommits) {
-            return;
-        }
-        hasQueuedCommits = false;
-        persistence.awaitReceipts(0);
-        var failure = persistence.writeFailure();
-        if (failure == null) {
-            return;
-        }
-        persistence.settle();
-        if (fields != Fields.CURRENT) {
-            return; // a handler has failed since, and the next instance reads the state
-        } else if (failure.getCause() instanceof TransactionAbortedException aborted) {
-            abortPrepared(aborted);
-        } else {
-            fields = Fields.ABORTED;
-            actor.writeRejected(failure);
+        if (hasQueuedCommits()) {
+            transactions().settleQueuedCommits();
         }
     }
 }

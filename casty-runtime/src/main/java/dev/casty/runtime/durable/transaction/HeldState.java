@@ -81,7 +81,7 @@ final class HeldState {
     /** Returns null if the hold has begun. */
     @Nullable
     Failed begin() {
-        turn.beforeTransaction();
+        turn.transactions().storeInitialValues();
         try {
             if (!turn.hasQueuedCommits() || persistence.effects().hasWaiting()) {
                 finishEarlierTurns();
@@ -89,7 +89,7 @@ final class HeldState {
         } catch (JournalException e) { // the actor settles that after this message
             return unavailable(e);
         }
-        turn.beginTransaction();
+        turn.transactions().begin();
         watched = turn.actor().owesRepliesFromMemory()
                 ? persistence.staleInstanceGuard().watch()
                 : null;
@@ -151,7 +151,7 @@ final class HeldState {
         return switch (step) {
             case Step.Handle(var content) -> changing(() -> asks.handle(content));
             case Step.Confirm() -> confirm();
-            case Step.Prepare() -> prepare(() -> turn.prepare(staged::add));
+            case Step.Prepare() -> prepare(() -> turn.transactions().prepare(staged::add));
             case Step.PrepareAnswers() -> changing(() -> prepare(this::stageAnswers));
             default -> StepResult.DONE;
         };
@@ -190,7 +190,7 @@ final class HeldState {
         phase = Phase.PREPARED;
         // A participant without entries may guard a query, and nothing would make the next transaction wait for this
         // one.
-        endsWhenQueued = hasOneQueue && hasEntries() && watched == null && turn.canAbortLater();
+        endsWhenQueued = hasOneQueue && hasEntries() && watched == null && turn.transactions().canAbortLater();
         return new Confirmed(
                 confirmed.generation(),
                 confirmed.hasRun(),
@@ -228,7 +228,7 @@ final class HeldState {
         } else if (endsWhenQueued && outcome == Step.Outcome.QUEUED) {
             phase = Phase.ENDED;
             repeatWakeTime();
-            turn.endQueued();
+            turn.transactions().endQueued();
         } else if (phase == Phase.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
             recover();
         } else {
@@ -238,7 +238,7 @@ final class HeldState {
 
     private void commit() {
         phase = Phase.ENDED;
-        turn.endTransaction(() -> {
+        turn.transactions().end(() -> {
             staged.forEach(each -> each.receipt().safe());
             repeatWakeTime();
         });
@@ -267,10 +267,10 @@ final class HeldState {
         phase = Phase.ENDED;
         if (hasEntries()) {
             dropEntries(failureOf(Step.Outcome.ABORTED));
-            turn.abortPrepared(aborted());
+            turn.transactions().abortPrepared(aborted());
         } else {
             rollBack();
-            turn.endTransaction(() -> {});
+            turn.transactions().end(() -> {});
         }
     }
 
