@@ -1,12 +1,12 @@
 package dev.casty.runtime.durable.effects.stream;
 
 import dev.casty.codec.Codec;
-import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.effects.stream.EventRequest.Read;
 import dev.casty.runtime.durable.effects.stream.EventRequest.Wait;
+import dev.casty.runtime.durable.format.ArrayCodec;
 import dev.casty.runtime.durable.parts.Incarnation;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.durable.parts.StoredEvent;
@@ -14,8 +14,6 @@ import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Protocol;
 import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
  * The wire format of {@link EventRequest}s and their replies. They are sent as ordinary asks, so they are routed and
@@ -94,24 +92,5 @@ public final class StreamProtocol {
                 LogPosition.read(in),
                 WAIT.read(in),
                 false);
-    }
-
-    /** Encodes a value as an array of a fixed length, whose elements the two functions write and read. */
-    private record ArrayCodec<T>(int length, BiConsumer<Packer, T> writer, Function<Unpacker, T> reader)
-            implements Codec<T> {
-        @Override
-        public void write(Packer out, T value) {
-            out.packArrayHeader(length);
-            writer.accept(out, value);
-        }
-
-        @Override
-        public T read(Unpacker in) {
-            int actual = in.unpackArrayHeader();
-            if (actual != length) {
-                throw new CodecException("expected an array of " + length + " values, but found " + actual);
-            }
-            return reader.apply(in);
-        }
     }
 }
