@@ -97,11 +97,7 @@ public final class DeferredEffects {
             return; // called from a constructor, which has not seen the state
         }
         requireNoTransaction("wait for another actor");
-        appender.await();
-        var cause = appender.failure();
-        if (cause != null) {
-            throw cause;
-        }
+        appender.awaitDurable();
         crossThread.setBlocked(isChanged);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());

@@ -267,7 +267,7 @@ final class JournalAppender {
         if (thread != null) {
             dispatcher.unpark(thread);
         }
-        // Read the flag after publishing the receipt. expect()'s callers do the reverse, so one side sees the other.
+        // Read the flag after publishing the receipt. The actor does the reverse, so one side sees the other.
         if (notifiesOfReceipts || failure != null) {
             requestSettling();
         }
@@ -323,6 +323,15 @@ final class JournalAppender {
     /** Blocks uninterruptibly until every entry has its receipt, which takes no longer than a write. */
     void await() {
         awaitAllBut(0);
+    }
+
+    /** Like {@link #await()}, and throws if an entry has been rejected. */
+    void awaitDurable() {
+        await();
+        var cause = failure;
+        if (cause != null) {
+            throw cause;
+        }
     }
 
     void awaitAllBut(int lastEntries) {

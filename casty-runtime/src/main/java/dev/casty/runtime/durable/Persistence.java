@@ -94,12 +94,10 @@ public final class Persistence {
     }
 
     public StaleInstanceGuard staleInstanceGuard() {
-        var current = staleInstanceGuard;
-        if (current == null) {
-            current = new StaleInstanceGuard(actor, state);
-            staleInstanceGuard = current;
+        if (staleInstanceGuard == null) {
+            staleInstanceGuard = new StaleInstanceGuard(actor, state);
         }
-        return current;
+        return staleInstanceGuard;
     }
 
     // ---- recovery
@@ -374,11 +372,7 @@ public final class Persistence {
      * @throws JournalException if one has been rejected
      */
     public void awaitWrites() {
-        appender.await();
-        var failure = appender.failure();
-        if (failure != null) {
-            throw failure;
-        }
+        appender.awaitDurable();
     }
 
     /** Blocks until the entries that the journal has got have an outcome. */

@@ -41,10 +41,8 @@ public final class StaleInstanceGuard {
     public @Nullable ActorInstance running(Object instance) {
         if (!state.hasDurableState()) {
             return null;
-        }
-        var stale = running;
-        if (stale != null) {
-            return stale;
+        } else if (running != null) {
+            return running;
         }
         var known = latest != null && latest.instance() == instance ? latest.fields() : null;
         var fields = IntStream.range(0, state.type().size())

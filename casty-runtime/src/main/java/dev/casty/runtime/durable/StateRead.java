@@ -34,10 +34,8 @@ final class StateRead {
     }
 
     private JournalException readFailure(Throwable failure) {
-        if (failure instanceof StateLostException lost) {
-            return lost;
-        } else if (failure instanceof AmbiguousStateException ambiguous) {
-            return ambiguous;
+        if (failure instanceof StateLostException || failure instanceof AmbiguousStateException) {
+            return (JournalException) failure;
         }
         var message = "the state of " + appender.key + " can't be read: " + failure.getMessage();
         return failure instanceof JournalUnavailableException

@@ -71,7 +71,10 @@ final class StateWriter {
         if (absorbed != null && appender.coalesce(changes, attached, simple)) {
             snapshots.onCoalesced(absorbed, changes.payload());
         } else {
-            append(changes.isCoalesced() ? state.withoutPending(changes) : changes, attached, simple);
+            var entry = changes.isCoalesced() ? state.withoutPending(changes) : changes;
+            snapshots.onChange(entry.payload());
+            stored = true;
+            appender.append(entry, attached, simple);
         }
         if (snapshots.isDue()) {
             snapshots.take(state.snapshot(instance), state.isSelfContained());
@@ -235,12 +238,6 @@ final class StateWriter {
     /** Whether the journal has an entry for the actor, or is about to. */
     boolean isStored() {
         return stored;
-    }
-
-    private void append(ChangeEntry changes, Attachments attached, List<DeferredEffect> simple) {
-        snapshots.onChange(changes.payload());
-        stored = true;
-        appender.append(changes, attached, simple);
     }
 
     /** Snapshots a small, fragmented state, so that reactivation takes one read and the index stays small. */

@@ -223,18 +223,17 @@ final class Coordinator implements TransactionTarget {
         return switch (failed.kind()) {
             case CONFLICT -> new RequestConflictException(failed.text());
             case NO_REPLY -> new NoReplyException(failed.text());
-            default ->
-                failed.kind() == Kind.REFUSED && failed.cause() instanceof DeclaredRefusal declared
-                        ? declared.exception()
-                        : new TransactionAbortedException(
-                                (attempt.hasId() && failed.kind() != Kind.REFUSED
-                                                ? "this run of the transaction was aborted and has changed nothing, so"
-                                                        + " repeat it with the same id: "
-                                                : "the transaction was aborted, and nothing has changed: ")
-                                        + failed.text(),
-                                failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause()),
-                                failed.kind() == Kind.TEMPORARY);
+            case REFUSED -> failed.cause() instanceof DeclaredRefusal declared ? declared.exception() : aborted(failed);
+            case PERMANENT, TEMPORARY -> aborted(failed);
         };
+    }
+
+    private TransactionAbortedException aborted(Failed failed) {
+        var summary = attempt.hasId() && failed.kind() != Kind.REFUSED
+                ? "this run of the transaction was aborted and has changed nothing, so repeat it with the same id: "
+                : "the transaction was aborted, and nothing has changed: ";
+        var cause = failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause());
+        return new TransactionAbortedException(summary + failed.text(), cause, failed.kind() == Kind.TEMPORARY);
     }
 
     // ---- ending
@@ -278,7 +277,8 @@ final class Coordinator implements TransactionTarget {
         }
     }
 
-    /** Returns the participants' entries. An id may be stored at any of them, even one that this run of the block has not asked.
+    /**
+     * Returns the participants' entries. An id may be stored at any of them, even one that this run of the block has not asked.
      *
      * @param expected how an earlier run must have ended, if this one is its repetition
      */

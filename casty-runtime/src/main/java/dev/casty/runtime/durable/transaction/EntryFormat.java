@@ -107,14 +107,13 @@ record EntryFormat(ActorType<?, ?> type) {
         }
         var values = new ArrayList<@Nullable Object>();
         for (var column : view.columns()) {
-            var text = readOptional(in, Unpacker::unpackString);
-            values.add(
-                    text == null
-                            ? null
-                            : Objects.requireNonNull(PARSERS.get(column.type()), "parser")
-                                    .apply(text));
+            values.add(readOptional(in, value -> parse(column.type(), value.unpackString())));
         }
         return new ViewRow(view, values, isOmitted);
+    }
+
+    private static Object parse(Class<?> columnType, String text) {
+        return Objects.requireNonNull(PARSERS.get(columnType), "parser").apply(text);
     }
 
     private int fingerprintOf(ViewType<?, ?> view) {

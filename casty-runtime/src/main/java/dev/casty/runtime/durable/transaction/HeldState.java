@@ -117,7 +117,6 @@ final class HeldState {
             }
         } catch (JournalException e) {
             result = unavailable(e);
-
         } catch (RuntimeException e) { // from a codec, or from a @SaveState or @View method
             fail(e);
             result = new Failed(Kind.PERMANENT, path() + " failed in a transaction: " + Descriptions.describe(e), e);
@@ -188,9 +187,11 @@ final class HeldState {
             }
         }
         phase = Phase.PREPARED;
-        // A participant without entries may guard a query, and nothing would make the next transaction wait for this
-        // one.
-        endsWhenQueued = hasOneQueue && hasEntries() && watched == null && turn.transactions().canAbortLater();
+        // A participant without entries may guard a query, for which nothing else makes the next transaction wait.
+        endsWhenQueued = hasOneQueue
+                && hasEntries()
+                && watched == null
+                && turn.transactions().canAbortLater();
         return new Confirmed(
                 confirmed.generation(),
                 confirmed.hasRun(),

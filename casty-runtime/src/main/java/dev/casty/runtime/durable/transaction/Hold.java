@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the actor's thread, except for {@link #submit} and {@link #check}.
  */
 final class Hold {
-
     /** A prepared participant waits this much longer, because giving up restarts the other actors of its shard too. */
     private static final long COMMIT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -139,7 +138,8 @@ final class Hold {
 
     /** Returns null if the participant has to give up. */
     private @Nullable Request take() {
-        for (var request = poll(); ; request = poll()) {
+        while (true) {
+            var request = poll();
             if (request != null) {
                 return request;
             }

@@ -1,10 +1,9 @@
 package dev.casty.runtime.durable.transaction;
 
-import dev.casty.codec.Codec;
-import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.runtime.durable.format.ArrayCodec;
 import dev.casty.spi.MessageCodecs;
 
 /**
@@ -17,7 +16,10 @@ public final class HoldRequest implements RuntimeRequest {
 
     /** The codecs of this message and its reply. */
     public static final MessageCodecs CODECS = MessageCodecs.builder()
-            .message(NAME, new RequestCodec(), new GrantCodec())
+            .message(
+                    NAME,
+                    new ArrayCodec<>(5, HoldRequest::write, HoldRequest::read),
+                    new ArrayCodec<>(2, HoldRequest::writeGrant, HoldRequest::readGrant))
             .build();
 
     final Attempt attempt;
@@ -49,49 +51,26 @@ public final class HoldRequest implements RuntimeRequest {
         return attempt.followsQueued();
     }
 
-    private static void expectArray(int length, Unpacker in) {
-        int actual = in.unpackArrayHeader();
-        if (actual != length) {
-            throw new CodecException("expected an array of " + length + " values, but found " + actual);
-        }
+    private static void write(Packer out, HoldRequest request) {
+        out.packLong(request.attempt.number());
+        out.packString(request.attempt.coordinator());
+        out.packString(request.attempt.requestId());
+        out.packLong(request.attempt.retryMillis());
+        out.packBinary(request.step.bytes());
     }
 
-    private static final class RequestCodec implements Codec<HoldRequest> {
-        private static final int LENGTH = 5;
-
-        @Override
-        public void write(Packer out, HoldRequest request) {
-            out.packArrayHeader(LENGTH);
-            out.packLong(request.attempt.number());
-            out.packString(request.attempt.coordinator());
-            out.packString(request.attempt.requestId());
-            out.packLong(request.attempt.retryMillis());
-            out.packBinary(request.step.bytes());
-        }
-
-        @Override
-        public HoldRequest read(Unpacker in) {
-            expectArray(LENGTH, in);
-            return new HoldRequest(
-                    new Attempt(in.unpackLong(), in.unpackString(), in.unpackString(), in.unpackLong(), false),
-                    new Portable<>(in.unpackBinary()));
-        }
+    private static HoldRequest read(Unpacker in) {
+        return new HoldRequest(
+                new Attempt(in.unpackLong(), in.unpackString(), in.unpackString(), in.unpackLong(), false),
+                new Portable<>(in.unpackBinary()));
     }
 
-    private static final class GrantCodec implements Codec<Grant> {
-        private static final int LENGTH = 2;
+    private static void writeGrant(Packer out, Grant grant) {
+        out.packString(grant.node());
+        out.packBinary(grant.result().bytes());
+    }
 
-        @Override
-        public void write(Packer out, Grant grant) {
-            out.packArrayHeader(LENGTH);
-            out.packString(grant.node());
-            out.packBinary(grant.result().bytes());
-        }
-
-        @Override
-        public Grant read(Unpacker in) {
-            expectArray(LENGTH, in);
-            return new Grant(in.unpackString(), new Portable<>(in.unpackBinary()));
-        }
+    private static Grant readGrant(Unpacker in) {
+        return new Grant(in.unpackString(), new Portable<>(in.unpackBinary()));
     }
 }

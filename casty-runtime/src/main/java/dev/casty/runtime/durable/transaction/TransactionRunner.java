@@ -176,8 +176,10 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             boolean followsQueued = mayDependOnOthers
                     && transactions.holds().haveOneQueue()
                     && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
-            return transactions.newAttempt(
-                    id, isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0, followsQueued);
+            long retryMillis = isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0;
+            // A simulation repeats its random numbers after a restart, so the time is mixed in.
+            long number = waits.platform().random().nextLong() + waits.nanoTime();
+            return new Attempt(number, transactions.holds().node, id, retryMillis, followsQueued);
         }
 
         private boolean retries(Ending ending, long backoffNanos) {

@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
-import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.tenure.Tenure;
@@ -47,7 +46,6 @@ public final class Transactions {
     final @Nullable Tenure tenure;
 
     private final Holds holds;
-    private final Platform platform;
     private final @Nullable OpenJournal ownJournal;
     private final @Nullable SystemHost host;
     private final ActorInfo pseudoActor;
@@ -80,7 +78,6 @@ public final class Transactions {
             @Nullable OpenJournal ownJournal,
             @Nullable SystemHost host,
             Function<String, Surroundings> surroundings) {
-        this.platform = platform;
         this.ownJournal = ownJournal;
         tenure = ReadModels.tenureOf(ownJournal);
         this.host = host;
@@ -140,16 +137,6 @@ public final class Transactions {
     boolean hasRequestTable() {
         var requests = ReadModels.requestsOf(journal());
         return requests != null && requests.isEnabled();
-    }
-
-    /** A simulation repeats its random numbers after a restart, so the time is mixed in. */
-    Attempt newAttempt(String requestId, long retryMillis, boolean followsQueued) {
-        return new Attempt(
-                platform.random().nextLong() + platform.clock().nanoTime(),
-                holds.node,
-                requestId,
-                retryMillis,
-                followsQueued);
     }
 
     // ---- telemetry
