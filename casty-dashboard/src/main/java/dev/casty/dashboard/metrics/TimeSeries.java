@@ -1,5 +1,6 @@
 package dev.casty.dashboard.metrics;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import java.time.Duration;
@@ -53,9 +54,7 @@ final class TimeSeries {
                 .filter(each -> each.timeMillis() >= nowMillis - range)
                 .collect(Collectors.groupingBy(
                         each -> each.timeMillis() / step * step, TreeMap::new, Collectors.toList()));
-        var points = byStep.entrySet().stream()
-                .map(each -> point(each.getKey(), each.getValue()))
-                .toList();
+        var points = array(byStep.entrySet(), each -> point(each.getKey(), each.getValue()));
         return object("step", step, "points", points);
     }
 

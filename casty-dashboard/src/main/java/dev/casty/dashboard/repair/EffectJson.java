@@ -1,5 +1,6 @@
 package dev.casty.dashboard.repair;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.label;
 import static dev.casty.dashboard.web.Json.object;
 
@@ -51,16 +52,14 @@ final class EffectJson {
     }
 
     static Object of(EffectPage page, Instant now) {
-        var groups = page.groups().stream()
-                .map(each -> object("count", each.count(), "oldest", of(each.oldest(), now)))
-                .toList();
+        var groups = array(page.groups(), each -> object("count", each.count(), "oldest", of(each.oldest(), now)));
         return object(
                 "found", page.found(),
                 "pending", page.pending(),
                 "failing", page.failing(),
                 "deadLetters", page.deadLetters(),
                 "groups", groups,
-                "effects", page.effects().stream().map(each -> of(each, now)).toList(),
+                "effects", array(page.effects(), each -> of(each, now)),
                 "next", page.next(),
                 "gaps", page.gaps());
     }

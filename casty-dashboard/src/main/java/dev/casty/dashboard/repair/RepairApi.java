@@ -1,5 +1,6 @@
 package dev.casty.dashboard.repair;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
@@ -19,6 +20,7 @@ import dev.casty.saga.Resolve;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,9 +68,7 @@ public final class RepairApi implements AutoCloseable {
     /** Returns the job that the request names, or else all of this node's. */
     public Object jobs(Request request) {
         return request.text("job").isEmpty()
-                ? object(
-                        "repairs",
-                        jobs.newestFirst().stream().map(RepairJob::toJson).toList())
+                ? object("repairs", array(jobs.newestFirst(), RepairJob::toJson))
                 : jobs.get(request.text("job")).toJson();
     }
 
@@ -117,11 +117,8 @@ public final class RepairApi implements AutoCloseable {
     private Work work(Request request) {
         var action = request.text("action");
         return switch (action) {
-            case "retry" -> onEffects(RepairAction.RETRY, request);
-            case "resend" -> onEffects(RepairAction.RESEND, request);
-            case "drop" -> onEffects(RepairAction.DROP, request);
-            case "fire" -> onEffects(RepairAction.FIRE, request);
-            case "cancel" -> onEffects(RepairAction.CANCEL, request);
+            case "retry", "resend", "drop", "fire", "cancel" ->
+                onEffects(RepairAction.valueOf(action.toUpperCase(Locale.ROOT)), request);
             case "restart" -> onActor(operations()::restart, request);
             case "passivate" -> onActor(operations()::passivate, request);
             case "erase" -> onActor(operations()::erase, request);

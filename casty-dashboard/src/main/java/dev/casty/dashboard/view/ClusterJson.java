@@ -1,10 +1,10 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.inspect.ClusterReport;
 import dev.casty.inspect.NodeReport;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,43 +17,31 @@ final class ClusterJson {
         json.putAll(object(
                 "node", cluster.node(),
                 "withoutMajority", cluster.withoutMajority(),
-                "members",
-                        cluster.members().stream()
-                                .map(each -> object(
-                                        "address", each.address(),
-                                        "alive", each.alive(),
-                                        "founder", each.founder(),
-                                        "share", each.share()))
-                                .toList(),
-                "changes",
-                        cluster.changes().stream()
-                                .map(each -> object("time", each.time(), "text", each.text()))
-                                .toList()));
+                "members", array(cluster.members(), ClusterJson::member),
+                "changes", array(cluster.changes(), each -> object("time", each.time(), "text", each.text()))));
         return json;
     }
 
+    private static Object member(ClusterReport.Member member) {
+        return object(
+                "address", member.address(),
+                "alive", member.alive(),
+                "founder", member.founder(),
+                "share", member.share());
+    }
+
     static Map<String, @Nullable Object> replicated(ClusterReport cluster) {
+        var replicas = array(
+                cluster.replicas(),
+                each -> object("node", each.node(), "changes", each.changes(), "behind", each.behind()));
         return object(
                 "ownedActors", cluster.ownedActors(),
                 "copies", cluster.copies(),
-                "missing",
-                        cluster.missing().stream()
-                                .map(each -> object("node", each.node(), "actors", each.actors()))
-                                .toList(),
-                "replicas",
-                        cluster.replicas().stream()
-                                .map(each -> object(
-                                        "node", each.node(),
-                                        "changes", each.changes(),
-                                        "behind", each.behind()))
-                                .toList());
+                "missing", array(cluster.missing(), each -> object("node", each.node(), "actors", each.actors())),
+                "replicas", replicas);
     }
 
-    static Object nodes(List<NodeReport> nodes) {
-        return object("nodes", nodes.stream().map(ClusterJson::node).toList());
-    }
-
-    private static Object node(NodeReport node) {
+    static Object node(NodeReport node) {
         return object(
                 "node", node.node(),
                 "answered", node.answered(),

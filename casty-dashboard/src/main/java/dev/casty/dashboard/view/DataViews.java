@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
@@ -7,7 +8,9 @@ import dev.casty.dashboard.web.Futures;
 import dev.casty.dashboard.web.Request;
 import dev.casty.dashboard.web.Response;
 import dev.casty.dashboard.web.StatusException;
+import dev.casty.inspect.LoggedEvent;
 import dev.casty.journal.JournalException;
+import dev.casty.stream.ProjectionStatus;
 import java.time.Duration;
 
 /** The views of sagas, projections and the event log. Every node answers them for the whole cluster. */
@@ -32,22 +35,8 @@ final class DataViews {
     Object data() {
         try {
             return object(
-                    "projections",
-                    system.projections().status().stream()
-                            .map(each -> object(
-                                    "name",
-                                    each.name(),
-                                    "behind",
-                                    each.behind(),
-                                    "lag",
-                                    each.lag(),
-                                    "percent",
-                                    (int) (100 * each.progress()),
-                                    "error",
-                                    each.error()))
-                            .toList(),
-                    "versions",
-                    system.inspector().operations().stateVersions());
+                    "projections", array(system.projections().status(), DataViews::projection),
+                    "versions", system.inspector().operations().stateVersions());
         } catch (JournalException e) {
             throw new StatusException(Response.UNAVAILABLE, Futures.reason(e));
         }
@@ -64,12 +53,23 @@ final class DataViews {
                         request.required("path"), cursor.isEmpty() ? 0 : Long.parseLong(cursor), EVENTS_PER_PAGE));
         return object(
                 "events",
-                events.stream()
-                        .map(each -> object("type", each.type(), "position", each.position(), "time", each.time()))
-                        .toList(),
+                array(events, DataViews::event),
                 "next",
                 events.size() < EVENTS_PER_PAGE
                         ? ""
                         : String.valueOf(events.getLast().id()));
+    }
+
+    private static Object projection(ProjectionStatus status) {
+        return object(
+                "name", status.name(),
+                "behind", status.behind(),
+                "lag", status.lag(),
+                "percent", (int) (100 * status.progress()),
+                "error", status.error());
+    }
+
+    private static Object event(LoggedEvent event) {
+        return object("type", event.type(), "position", event.position(), "time", event.time());
     }
 }

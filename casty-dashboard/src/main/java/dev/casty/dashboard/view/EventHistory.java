@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
@@ -100,8 +101,12 @@ final class EventHistory implements AutoCloseable {
 
     private record Slot(long number, Map<Kind, Long> counts) {
 
-        long count(Kind kind) {
-            return counts.getOrDefault(kind, 0L);
+        Object toJson() {
+            var json = object("time", number * SLOT.toMillis());
+            for (var kind : Kind.values()) {
+                json.put(Json.label(kind), counts.getOrDefault(kind, 0L));
+            }
+            return json;
         }
     }
 
@@ -210,14 +215,7 @@ final class EventHistory implements AutoCloseable {
 
     /** Returns the event counts of the most recent non-empty time slots. */
     synchronized Map<String, @Nullable Object> counts() {
-        var times = slots.stream()
-                .map(each -> object(
-                        "time", each.number * SLOT.toMillis(),
-                        "failure", each.count(Kind.FAILURE),
-                        "dead-letter", each.count(Kind.DEAD_LETTER),
-                        "other", each.count(Kind.OTHER)))
-                .toList();
-        return object("slot", SLOT, "slots", times);
+        return object("slot", SLOT, "slots", array(slots, Slot::toJson));
     }
 
     @Override

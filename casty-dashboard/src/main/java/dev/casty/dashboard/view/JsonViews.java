@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.dashboard.web.Json;
@@ -53,17 +54,18 @@ final class JsonViews {
 
     static Map<String, @Nullable Object> of(PendingWork pending) {
         return object(
-                "reminders",
-                        pending.reminders().stream()
-                                .map(each -> object(
-                                        "name", each.name(),
-                                        "message", each.message(),
-                                        "due", each.due(),
-                                        "interval", each.interval()))
-                                .toList(),
-                "deliveries", pending.deliveries().stream().map(JsonViews::of).toList(),
-                "refused", pending.refused().stream().map(JsonViews::of).toList(),
+                "reminders", array(pending.reminders(), JsonViews::of),
+                "deliveries", array(pending.deliveries(), JsonViews::of),
+                "refused", array(pending.refused(), JsonViews::of),
                 "omitted", pending.omitted());
+    }
+
+    private static Map<String, @Nullable Object> of(PendingWork.Reminder reminder) {
+        return object(
+                "name", reminder.name(),
+                "message", reminder.message(),
+                "due", reminder.due(),
+                "interval", reminder.interval());
     }
 
     private static Map<String, @Nullable Object> of(PendingWork.Delivery delivery) {

@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
@@ -56,7 +57,7 @@ final class Overview implements AutoCloseable {
                 "heap", object("used", runtime.totalMemory() - runtime.freeMemory(), "most", runtime.maxMemory()),
                 "journal", journal.map(Overview::journal).orElse(null),
                 "findings", findings.worstFirst(),
-                "classes", system.classes().stream().map(Overview::actorClass).toList(),
+                "classes", array(system.classes(), Overview::actorClass),
                 "failures", failures.byClass(),
                 "replicated", cluster.map(ClusterJson::replicated).orElse(null),
                 "events", events.counts(),

@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.inspect.Operations;
@@ -32,8 +33,8 @@ final class SagaScan {
 
     private Object toJson(SagaOverview overview) {
         return object(
-                "groups", overview.groups().stream().map(SagaScan::group).toList(),
-                "waiting", oldest.stream().map(SagaScan::waiting).toList(),
+                "groups", array(overview.groups(), SagaScan::group),
+                "waiting", array(oldest, SagaScan::waiting),
                 "waitingCount", waitingCount,
                 "gaps", overview.gaps());
     }

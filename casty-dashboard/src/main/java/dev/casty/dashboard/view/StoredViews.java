@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.dashboard.web.Futures;
@@ -27,9 +28,8 @@ final class StoredViews {
     Object search(Request request) {
         var page = Futures.result(
                 inspector.operations().search(request.text("text"), request.text("cursor"), SEARCH_LIMIT));
-        var actors = page.actors().stream()
-                .map(each -> object("path", each.path(), "type", each.type(), "node", each.node()))
-                .toList();
+        var actors =
+                array(page.actors(), each -> object("path", each.path(), "type", each.type(), "node", each.node()));
         return object("actors", actors, "next", page.next(), "gaps", page.gaps());
     }
 
@@ -39,18 +39,16 @@ final class StoredViews {
     }
 
     private static Object state(ActorState state) {
-        var events = state.events().stream()
-                .map(each -> object("position", each.position(), "type", each.type()))
-                .toList();
+        var events = array(state.events(), each -> object("position", each.position(), "type", each.type()));
         return object(
                 "path", state.path(),
                 "type", state.type(),
                 "node", state.node(),
                 "inMemory", state.inMemory(),
                 "deleted", state.deleted(),
-                "fields", state.fields().stream().map(JsonViews::of).toList(),
-                "history", state.history().stream().map(StoredViews::change).toList(),
-                "requests", state.requests().stream().map(StoredViews::request).toList(),
+                "fields", array(state.fields(), JsonViews::of),
+                "history", array(state.history(), StoredViews::change),
+                "requests", array(state.requests(), StoredViews::request),
                 "events", events,
                 "note", state.note());
     }
@@ -81,7 +79,7 @@ final class StoredViews {
                 "type", history.type(),
                 "omitted", history.omitted(),
                 "pending", JsonViews.of(history.pending()),
-                "steps", history.steps().stream().map(StoredViews::step).toList());
+                "steps", array(history.steps(), StoredViews::step));
     }
 
     private static Map<String, @Nullable Object> step(StateHistory.Step step) {
@@ -90,6 +88,6 @@ final class StoredViews {
                 "whole", step.whole(),
                 "bytes", step.bytes(),
                 "note", step.note(),
-                "changed", step.changed().stream().map(JsonViews::of).toList());
+                "changed", array(step.changed(), JsonViews::of));
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.dashboard.view;
 
+import static dev.casty.dashboard.web.Json.array;
 import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
@@ -101,11 +102,7 @@ public final class Views implements AutoCloseable {
                 request.text("order").equals("waiting") ? Order.WAITING : Order.PATH,
                 request.number("from", 0),
                 request.number("limit", ActorQuery.all().limit())));
-        var json = object(
-                "found",
-                found.found(),
-                "actors",
-                found.actors().stream().map(JsonViews::of).toList());
+        var json = object("found", found.found(), "actors", array(found.actors(), JsonViews::of));
         if (!request.text("text").isEmpty() && !request.text("stored").equals("false")) {
             json.put("stored", stored.search(request));
         }
@@ -123,13 +120,13 @@ public final class Views implements AutoCloseable {
                 "answered", actor.answered(),
                 "handler", actor.handler() == null ? null : JsonViews.of(actor.handler()),
                 "stack", actor.stack(),
-                "waitedForBy", actor.waitedForBy().stream().map(JsonViews::of).toList(),
+                "waitedForBy", array(actor.waitedForBy(), JsonViews::of),
                 "capacity", actor.capacity(),
                 "failure", failure == null ? null : object("cause", failure.cause(), "message", failure.message()),
                 "behaviors", actor.behaviors(),
                 "stashed", actor.stashed(),
-                "timers", actor.timers().stream().map(Views::timer).toList(),
-                "state", actor.state().stream().map(JsonViews::of).toList(),
+                "timers", array(actor.timers(), Views::timer),
+                "state", array(actor.state(), JsonViews::of),
                 "stateNote", actor.stateNote(),
                 "events", events.recent(actor.summary().path())));
         return json;
@@ -140,7 +137,7 @@ public final class Views implements AutoCloseable {
     }
 
     private Object nodes() {
-        return ClusterJson.nodes(Futures.result(inspector.operations().nodes()));
+        return object("nodes", array(Futures.result(inspector.operations().nodes()), ClusterJson::node));
     }
 
     private Object handlers() {

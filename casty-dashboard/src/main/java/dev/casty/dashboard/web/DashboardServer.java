@@ -33,7 +33,7 @@ public final class DashboardServer implements AutoCloseable {
     private DashboardServer(HttpServer server, ServerSettings settings, Router router) {
         this.server = server;
         this.router = router;
-        accessControl = new AccessControl(settings.token(), router.writeAccess());
+        accessControl = new AccessControl(settings.token(), router.writes().access());
         var host = settings.host().indexOf(':') < 0 ? settings.host() : "[" + settings.host() + "]";
         address = URI.create((server instanceof HttpsServer ? "https://" : "http://") + host + ":"
                 + server.getAddress().getPort() + "/");

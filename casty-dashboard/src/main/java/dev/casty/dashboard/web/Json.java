@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes nested maps, collections and scalar values as JSON, and parses request bodies. */
@@ -29,6 +31,11 @@ public final class Json {
             object.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
         }
         return object;
+    }
+
+    /** Returns a JSON array with the converted elements. */
+    public static <T> List<Object> array(Collection<T> elements, Function<T, Object> converter) {
+        return elements.stream().map(converter).toList();
     }
 
     /** Returns a constant's name in lower case with hyphens, as in {@code dead-letter}. */

@@ -18,10 +18,6 @@ public record Router(Function<Request, Response> views, WriteGate writes) {
     private static final String REPAIR = "/api/repair";
     private static final String SESSION = "/api/session";
 
-    WriteAccess writeAccess() {
-        return writes.access();
-    }
-
     /** Returns the response to a request. For HEAD, the server has to omit the body. */
     public Response respond(HttpCall call) {
         return catchingFailures(call.address().getRawPath(), () -> route(call));
@@ -30,7 +26,7 @@ public record Router(Function<Request, Response> views, WriteGate writes) {
     /** Logs a request that the server has refused before routing it, if it is a repair. */
     void refused(HttpCall call) {
         if (call.method().equals("POST") && REPAIR.equals(call.address().getPath())) {
-            writes.audit().refused(writeAccess().operator(call).orElse(""), "it may not access the dashboard");
+            writes.audit().refused(writes.access().operator(call).orElse(""), "it may not access the dashboard");
         }
     }
 
@@ -62,8 +58,8 @@ public record Router(Function<Request, Response> views, WriteGate writes) {
 
     /** Tells the page whether to offer repairs, and whether it has to ask for a token. */
     private Response session(HttpCall call) {
-        var operator = writeAccess().operator(call).orElse(null);
-        return Response.json(Json.write(object("repairs", writeAccess().isEnabled(), "operator", operator)));
+        var operator = writes.access().operator(call).orElse(null);
+        return Response.json(Json.write(object("repairs", writes.access().isEnabled(), "operator", operator)));
     }
 
     private static Response methodNotAllowed(String allowed) {
