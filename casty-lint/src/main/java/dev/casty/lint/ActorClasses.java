@@ -9,7 +9,6 @@ import javax.lang.model.element.TypeElement;
 
 /** Finds actors and behaviors in the source. */
 final class ActorClasses {
-    private static final String ACTOR = "dev.casty.annotation.Actor";
     private static final String BEHAVIOR = "dev.casty.Behavior";
 
     private ActorClasses() {}
@@ -25,7 +24,7 @@ final class ActorClasses {
     static boolean isActor(Trees trees, TreePath type) {
         return type.getLeaf() instanceof ClassTree
                 && trees.getElement(type) instanceof TypeElement element
-                && (Names.isAnnotated(element, ACTOR) || Names.is(element.asType(), BEHAVIOR));
+                && (Names.isAnnotated(element, "Actor") || Names.is(element.asType(), BEHAVIOR));
     }
 
     /** Returns the trees in an actor or behavior, without nested ones, which are checked separately. */
@@ -36,7 +35,7 @@ final class ActorClasses {
     /** Returns whether a tree is, or is part of, a {@code @Durable} actor. */
     static boolean isDurable(Trees trees, TreePath code) {
         return enclosingActor(trees, code)
-                .filter(each -> Names.hasAny(each, List.of("Durable")))
+                .filter(each -> Names.isAnnotated(each, "Durable"))
                 .isPresent();
     }
 
@@ -45,7 +44,7 @@ final class ActorClasses {
         return Syntax.ancestors(code)
                 .filter(each -> isActor(trees, each))
                 .map(each -> (TypeElement) trees.getElement(each))
-                .filter(each -> Names.isAnnotated(each, ACTOR))
+                .filter(each -> Names.isAnnotated(each, "Actor"))
                 .findFirst();
     }
 }

@@ -22,7 +22,7 @@ final class ActorRefs {
 
     private static String prefix(TypeElement actor) {
         var prefix = actor.getAnnotationMirrors().stream()
-                .filter(each -> Names.isNamed(each.getAnnotationType().asElement(), PREFIX))
+                .filter(each -> Names.of(each.getAnnotationType()).equals(PREFIX))
                 .flatMap(each -> each.getElementValues().values().stream())
                 .map(each -> String.valueOf(each.getValue()))
                 .findFirst()

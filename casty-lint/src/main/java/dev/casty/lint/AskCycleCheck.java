@@ -12,9 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.TypeMirror;
 
 /**
  * Warns about blocking asks that deadlock: an actor that asks itself, and handlers that ask each other in a cycle. Asks
@@ -63,9 +60,7 @@ final class AskCycleCheck implements Check {
     }
 
     private static boolean isPipeCallback(ClassIndex index, TreePath code) {
-        return code.getLeaf() instanceof LambdaExpressionTree
-                && Syntax.methodName(Syntax.parent(code)).equals("pipeToSelf")
-                && index.isMemberOf(Syntax.parent(code), Names.CONTEXT);
+        return code.getLeaf() instanceof LambdaExpressionTree && index.isContextCall(Syntax.parent(code), "pipeToSelf");
     }
 
     /** The first parameter of a {@code pipeToSelf} callback is the actor's own ref. */
@@ -83,11 +78,11 @@ final class AskCycleCheck implements Check {
 
     private void checkCycles(ClassIndex index, String own, Handler handler, Warnings warnings) {
         for (var call : BlockingAsks.in(index, handler.method())) {
-            var ref = Syntax.receiver(call.tree()).flatMap(index::type).map(AskCycleCheck::name);
+            var ref = Syntax.receiver(call.tree()).flatMap(index::type).map(Names::of);
             var request = index.type(Syntax.arguments(call.tree()).getFirst()).map(Names::supertypes);
             // An ask to the actor's own class usually goes to another instance.
             if (ref.isPresent() && request.isPresent() && !ref.get().equals(own)) {
-                var ask = new Ask(name(handler.message()), ref.get(), request.get());
+                var ask = new Ask(Names.of(handler.message()), ref.get(), request.get());
                 asks.computeIfAbsent(own, any -> new ArrayList<>()).add(ask);
                 cycleThrough(ask)
                         .ifPresent(cycle -> warnings.print(
@@ -130,12 +125,6 @@ final class AskCycleCheck implements Check {
         }
         chain.removeLast();
         return false;
-    }
-
-    private static String name(TypeMirror type) {
-        return type instanceof DeclaredType declared && declared.asElement() instanceof TypeElement element
-                ? element.getQualifiedName().toString()
-                : "";
     }
 
     private static String label(String ref) {

@@ -18,7 +18,7 @@ final class BlockingAsks {
                 .toList();
     }
 
-    private static boolean isBlocking(ClassIndex index, TreePath call) {
+    static boolean isBlocking(ClassIndex index, TreePath call) {
         var method = Syntax.methodName(call);
         return (method.equals("ask") || (method.equals("askAsync") && Callbacks.isAwaited(index, call)))
                 && !Syntax.arguments(call).isEmpty()

@@ -85,10 +85,15 @@ final class ClassIndex {
         return type(path).filter(each -> Names.is(each, name)).isPresent();
     }
 
+    /** Returns whether a tree is a call of the named method on an actor's context. */
+    boolean isContextCall(TreePath call, String method) {
+        return Syntax.methodName(call).equals(method) && isMemberOf(call, Names.CONTEXT);
+    }
+
     /** Returns whether the tree declares a method with one of Casty's annotations, given by its simple name. */
     boolean isMethodWith(TreePath path, String annotation) {
         return path.getLeaf() instanceof MethodTree
-                && element(path).stream().anyMatch(each -> Names.hasAny(each, List.of(annotation)));
+                && element(path).stream().anyMatch(each -> Names.isAnnotated(each, annotation));
     }
 
     /** Returns whether a tree refers to a member of the named class or of a subtype. */

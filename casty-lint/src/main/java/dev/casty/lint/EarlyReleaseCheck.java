@@ -20,13 +20,10 @@ final class EarlyReleaseCheck implements Check {
     }
 
     private static void checkHandler(ClassIndex index, TreePath handler, Warnings warnings) {
-        var asks = BlockingAsks.in(index, handler).stream()
-                .map(each -> each.tree().getLeaf())
-                .toList();
         var code = index.reachable(handler, each -> !Callbacks.isDeferred(index, each));
-        for (int at = 0; at < code.size() && !asks.isEmpty(); at++) {
+        for (int at = 0; at < code.size(); at++) {
             var ask = code.get(at);
-            if (asks.contains(ask.tree().getLeaf())
+            if (BlockingAsks.isBlocking(index, ask.tree())
                     && code.subList(0, at).stream()
                             .anyMatch(each -> isSend(index, each.tree()) && precedes(each, ask))) {
                 warnings.print(

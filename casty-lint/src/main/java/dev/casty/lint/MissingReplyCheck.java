@@ -14,10 +14,10 @@ final class MissingReplyCheck implements Check {
         for (var handler : Handler.in(index, actor)) {
             for (var each : handler.tree().getParameters()) {
                 var parameter = new TreePath(handler.method(), each);
-                index.element(parameter)
-                        .filter(replyTo ->
-                                handler.tree().getBody() != null && Names.is(replyTo.asType(), Names.REPLY_TO))
-                        .ifPresent(replyTo -> check(index, handler, parameter, replyTo, warnings));
+                var replyTo = index.trees().getElement(parameter);
+                if (replyTo != null && handler.tree().getBody() != null && Names.is(replyTo.asType(), Names.REPLY_TO)) {
+                    check(index, handler, parameter, replyTo, warnings);
+                }
             }
         }
     }

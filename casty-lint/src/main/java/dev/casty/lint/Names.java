@@ -18,18 +18,22 @@ final class Names {
 
     private Names() {}
 
+    /** Returns whether an element has one of Casty's annotations, which is given by its simple name. */
     static boolean isAnnotated(Element element, String annotation) {
         return element.getAnnotationMirrors().stream()
-                .anyMatch(each -> isNamed(each.getAnnotationType().asElement(), annotation));
+                .anyMatch(each -> of(each.getAnnotationType()).equals("dev.casty.annotation." + annotation));
     }
 
     /** Returns whether an element has one of Casty's annotations, which are given by their simple names. */
     static boolean hasAny(Element element, List<String> annotations) {
-        return annotations.stream().anyMatch(each -> isAnnotated(element, "dev.casty.annotation." + each));
+        return annotations.stream().anyMatch(each -> isAnnotated(element, each));
     }
 
-    static boolean isNamed(Element element, String name) {
-        return element instanceof TypeElement type && type.getQualifiedName().contentEquals(name);
+    /** Returns the qualified name of a type's class, or an empty string if it has none. */
+    static String of(TypeMirror type) {
+        return type instanceof DeclaredType declared && declared.asElement() instanceof TypeElement element
+                ? element.getQualifiedName().toString()
+                : "";
     }
 
     /** Returns whether an element is a member of the named class or of a subtype. */
@@ -49,7 +53,7 @@ final class Names {
     static boolean is(TypeMirror type, String name) {
         return type.getKind() == TypeKind.DECLARED
                 && ((DeclaredType) type).asElement() instanceof TypeElement element
-                && (isNamed(element, name)
+                && (element.getQualifiedName().contentEquals(name)
                         || is(element.getSuperclass(), name)
                         || element.getInterfaces().stream().anyMatch(each -> is(each, name)));
     }

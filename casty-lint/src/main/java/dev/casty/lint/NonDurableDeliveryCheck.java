@@ -16,8 +16,8 @@ final class NonDurableDeliveryCheck implements Check {
 
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {
-        var actorClass = ActorClasses.enclosingActor(index.trees(), actor)
-                .filter(each -> !Names.hasAny(each, List.of("Durable")));
+        var actorClass =
+                ActorClasses.enclosingActor(index.trees(), actor).filter(each -> !Names.isAnnotated(each, "Durable"));
         if (actorClass.isEmpty()) {
             return;
         }

@@ -17,7 +17,6 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.UnionType;
 
@@ -109,7 +108,7 @@ final class ReplyUses {
             return false;
         }
         boolean catchesUnchecked = Names.is(caught, "java.lang.RuntimeException")
-                || Stream.of("java.lang.Exception", "java.lang.Throwable").anyMatch(each -> isClass(caught, each));
+                || Set.of("java.lang.Exception", "java.lang.Throwable").contains(Names.of(caught));
         return method.getThrownTypes().stream().anyMatch(thrown -> areRelated(thrown, caught))
                 || (catchesUnchecked && !isRecordAccess(method));
     }
@@ -122,12 +121,7 @@ final class ReplyUses {
                                 .anyMatch(each -> each.getSimpleName().equals(method.getSimpleName())));
     }
 
-    private static boolean isClass(TypeMirror type, String name) {
-        return type instanceof DeclaredType declared && Names.isNamed(declared.asElement(), name);
-    }
-
     private static boolean areRelated(TypeMirror one, TypeMirror other) {
-        return Names.supertypes(one).stream().anyMatch(each -> isClass(other, each))
-                || Names.supertypes(other).stream().anyMatch(each -> isClass(one, each));
+        return Names.is(one, Names.of(other)) || Names.is(other, Names.of(one));
     }
 }

@@ -20,10 +20,8 @@ final class StageAfterChangeCheck implements Check {
     }
 
     private static boolean returnsStage(ClassIndex index, Handler handler) {
-        return index.element(handler.method())
-                .filter(each -> each instanceof ExecutableElement method
-                        && Names.is(method.getReturnType(), "java.util.concurrent.CompletionStage"))
-                .isPresent();
+        return index.trees().getElement(handler.method()) instanceof ExecutableElement method
+                && Names.is(method.getReturnType(), "java.util.concurrent.CompletionStage");
     }
 
     private static void checkHandler(ClassIndex index, ActorFields fields, Handler handler, Warnings warnings) {

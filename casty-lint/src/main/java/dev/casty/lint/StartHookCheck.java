@@ -73,10 +73,8 @@ final class StartHookCheck implements Check {
     }
 
     private static boolean isDelayedReminder(ClassIndex index, TreePath call) {
-        var arguments = Syntax.methodName(call).equals("remind") ? Syntax.arguments(call) : List.<TreePath>of();
-        return arguments.size() > 1
-                && index.isMemberOf(call, Names.CONTEXT)
-                && index.hasType(arguments.get(1), "java.time.Duration");
+        var arguments = index.isContextCall(call, "remind") ? Syntax.arguments(call) : List.<TreePath>of();
+        return arguments.size() > 1 && index.hasType(arguments.get(1), "java.time.Duration");
     }
 
     /** Returns the calls that are statements of the method's own block, up to the first statement that may return. */
@@ -96,7 +94,7 @@ final class StartHookCheck implements Check {
     }
 
     private static void checkCall(ClassIndex index, TreePath call, Warnings warnings) {
-        if (Syntax.methodName(call).equals("become") && index.isMemberOf(call, Names.CONTEXT)) {
+        if (index.isContextCall(call, "become")) {
             warnings.print(
                     CODE,
                     call,
