@@ -73,7 +73,7 @@ final class CommandParser {
         add("resend DIR... PATH ID [--all-nodes]", in -> deadLetter(in, Action.RESEND));
         add("drop DIR... PATH ID --yes [--all-nodes]", in -> deadLetter(in, Action.DROP));
         add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
-        add(RENAME_CLUSTER, this::renameCluster);
+        add(RENAME_CLUSTER, in -> new RenameClusterCommand(database(in, RENAME_CLUSTER), in.get(1), in.get(2)));
         add(UPGRADE_TABLES, this::upgradeTables);
         commands.put("help", args -> Help::usage);
     }
@@ -141,18 +141,15 @@ final class CommandParser {
         return new RescueCommand(List.of(in.get(0).split(",", -1)), directories, forms, in.has(YES));
     }
 
-    private Command renameCluster(Parsed in) {
-        if (location(in) instanceof DatabaseLocation database) {
-            return new RenameClusterCommand(database, in.get(1), in.get(2));
-        }
-        throw RENAME_CLUSTER.usageWithHint();
+    private Command upgradeTables(Parsed in) {
+        return new UpgradeTablesCommand(database(in, UPGRADE_TABLES), in.has("--version-4") ? 4 : 3, in.has(YES));
     }
 
-    private Command upgradeTables(Parsed in) {
+    private DatabaseLocation database(Parsed in, Syntax syntax) {
         if (location(in) instanceof DatabaseLocation database) {
-            return new UpgradeTablesCommand(database, in.has("--version-4") ? 4 : 3, in.has(YES));
+            return database;
         }
-        throw UPGRADE_TABLES.usageWithHint();
+        throw syntax.usageWithHint();
     }
 
     private static Path file(String name) {

@@ -67,9 +67,9 @@ public final class Main {
             return failed("permission to read " + Text.printable(e.getMessage())
                     + " was denied. Run the tool as the user that owns the journal");
         } catch (IOException e) {
-            return failed("the journal can't be read: " + Text.printable(e.toString()));
+            return failed("the journal can't be read: " + Text.printable(e));
         } catch (JournalException | CodecException e) {
-            return failed(Text.printable(String.valueOf(e.getMessage())));
+            return failed(Text.printable(e.getMessage()));
         }
     }
 

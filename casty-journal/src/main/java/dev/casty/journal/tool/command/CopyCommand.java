@@ -53,7 +53,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
             }
             return copy(sources, out);
         } catch (JournalException | CodecException e) {
-            throw new UsageException("nothing was copied: " + Text.printable(String.valueOf(e.getMessage())));
+            throw new UsageException("nothing was copied: " + Text.printable(e.getMessage()));
         } finally {
             sources.forEach(StoredStates::close);
         }

@@ -67,16 +67,12 @@ public record DeadLetterCommand(EditTarget target, String path, String id, Actio
     }
 
     private Delivery letter(List<Delivery> refused) {
-        return refused.stream()
-                .filter(each -> each.message().id().equals(id))
-                .findFirst()
-                .orElseThrow(() -> new UsageException(action.failurePrefix + ": " + Text.printable(path)
-                        + " has no dead letter with the id " + Text.printable(id)
-                        + Suggestions.hint(
-                                id,
-                                refused.stream()
-                                        .map(each -> each.message().id())
-                                        .toList())
-                        + "; `casty-journal dead-letters " + target.first() + "` lists them"));
+        var ids = refused.stream().map(each -> each.message().id()).toList();
+        if (!ids.contains(id)) {
+            throw new UsageException(action.failurePrefix + ": " + Text.printable(path)
+                    + " has no dead letter with the id " + Text.printable(id) + Suggestions.hint(id, ids)
+                    + "; `casty-journal dead-letters " + target.first() + "` lists them");
+        }
+        return refused.get(ids.indexOf(id));
     }
 }

@@ -10,7 +10,6 @@ import dev.casty.runtime.storage.file.offline.JournalReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.Damage;
 import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.Rule;
-import dev.casty.runtime.storage.file.offline.JournalReport.SegmentReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -33,7 +32,10 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
             out.println("  " + Text.printable(report.recoveryError()));
             explainMissing(report, out);
             for (var segment : report.segments()) {
-                explain(segment, out);
+                if (segment.damage() != null) {
+                    out.println();
+                    new DamagePrinter(segment, segment.damage(), out).print();
+                }
             }
             if (!isOfAnotherVersion(report)) {
                 var incomplete = report.keys().values().stream()
@@ -79,14 +81,6 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
             out.println("segment " + number + " is missing");
             out.println("  rule: the journal deletes only its oldest segments, after recording that they are obsolete."
                     + " It did not delete this one.");
-        }
-    }
-
-    private static void explain(SegmentReport segment, PrintStream out) {
-        var damage = segment.damage();
-        if (damage != null) {
-            out.println();
-            new DamagePrinter(segment, damage, out).print();
         }
     }
 

@@ -32,7 +32,7 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
             var requests = view.requests(actor.key().key(), OfflineRequests.MAX_IDS);
             write(text(actor, result.state(), requests));
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
-                    + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
+                    + Text.number(actor.key().sequence()) + ", to " + Text.printable(file)
                     + ". Later changes by a running system are not included");
             if (requests.omitted() > 0) {
                 out.println("The file doesn't include the oldest " + Text.number(requests.omitted())
@@ -86,9 +86,9 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
         } catch (FileAlreadyExistsException e) {
-            throw failure(Text.printable(file.toString()) + " already exists. Specify a new file");
+            throw failure(Text.printable(file) + " already exists. Specify a new file");
         } catch (IOException e) {
-            throw failure(Text.printable(file.toString()) + " can't be created: " + Text.printable(e.toString()));
+            throw failure(Text.printable(file) + " can't be created: " + Text.printable(e));
         }
         Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
     }

@@ -59,7 +59,7 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     }
 
     private Edit plan(StoredActor actor, ExportedState exported) {
-        var message = Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now";
+        var message = Text.printable(actor.path()) + " has the state of " + Text.printable(file) + " now";
         return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), false, message);
     }
 
@@ -67,11 +67,11 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         try {
             return ExportedState.parse(Files.readString(file));
         } catch (NoSuchFileException e) {
-            throw failure(Text.printable(file.toString()) + " does not exist");
+            throw failure(Text.printable(file) + " does not exist");
         } catch (CharacterCodingException e) {
-            throw failure(Text.printable(file.toString()) + " is not valid UTF-8");
+            throw failure(Text.printable(file) + " is not valid UTF-8");
         } catch (UsageException e) {
-            throw failure(Text.printable(file.toString()) + ", " + e.getMessage());
+            throw failure(Text.printable(file) + ", " + e.getMessage());
         }
     }
 

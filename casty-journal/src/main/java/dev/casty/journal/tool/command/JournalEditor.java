@@ -112,7 +112,7 @@ record JournalEditor(EditTarget target, String failurePrefix, String damagedMess
         try {
             return form.nextForAll(edit.key(), journals, edit.entry());
         } catch (IllegalStateException e) {
-            throw refusal(Text.printable(String.valueOf(e.getMessage())));
+            throw refusal(Text.printable(e.getMessage()));
         }
     }
 

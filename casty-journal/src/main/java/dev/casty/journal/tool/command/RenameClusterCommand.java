@@ -19,7 +19,7 @@ public record RenameClusterCommand(DatabaseLocation location, String from, Strin
                 throw new UsageException("rename-cluster needs casty-cluster on the class path");
             }
         } catch (IllegalArgumentException e) {
-            throw new UsageException(Text.printable(String.valueOf(e.getMessage())));
+            throw new UsageException(Text.printable(e.getMessage()));
         }
         out.println("the tables now belong to the cluster '" + Text.printable(to) + "'");
         return ExitStatus.OK;

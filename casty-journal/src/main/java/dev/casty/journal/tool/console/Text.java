@@ -11,7 +11,7 @@ public final class Text {
     private Text() {}
 
     /** Escapes the unprintable characters in a name. */
-    public static String printable(@Nullable String name) {
+    public static String printable(@Nullable Object name) {
         var out = new StringBuilder();
         String.valueOf(name).codePoints().forEach(each -> append(out, each));
         return out.toString();

@@ -92,8 +92,7 @@ final class DashboardClient implements AutoCloseable {
         } catch (ConnectException e) {
             throw new UsageException("can't connect to " + address + ". Check that the dashboard is running there");
         } catch (IOException e) {
-            throw new UsageException(
-                    "the request to " + address + " failed: " + Text.printable(e.toString()) + ifOutcomeUnknown);
+            throw new UsageException("the request to " + address + " failed: " + Text.printable(e) + ifOutcomeUnknown);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UsageException("interrupted" + ifOutcomeUnknown);

@@ -96,6 +96,6 @@ public record DirectoryLocation(Path path, List<StateForm> forms, Progress progr
 
     @Override
     public String toString() {
-        return Text.printable(path.toString());
+        return Text.printable(path);
     }
 }
