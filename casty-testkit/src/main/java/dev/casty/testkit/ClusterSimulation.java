@@ -9,7 +9,6 @@ import dev.casty.testkit.ClusterStorage.Kind;
 import dev.casty.testkit.network.SimulatedNetwork;
 import dev.casty.testkit.run.MonitoredTestRunner;
 import dev.casty.testkit.run.SimulationRun;
-import dev.casty.testkit.scheduler.SimulationDriver;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.scheduler.VirtualClock;
 import java.time.Duration;
@@ -198,7 +197,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * @since 0.1.0
      */
     public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
-        return EventProbe.subscribe(new SimulationDriver(scheduler), events);
+        return EventProbe.subscribe(scheduler, events);
     }
 
     /**
@@ -211,7 +210,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     private FakeRegistry fakesOf(int number) {
         while (fakes.size() <= number) {
-            fakes.add(new FakeRegistry(new SimulationDriver(scheduler)));
+            fakes.add(new FakeRegistry(scheduler));
         }
         return fakes.get(number);
     }
@@ -231,7 +230,7 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     void noteFault(String text) {
-        run.note(text);
+        run.trace().note(text);
         scheduler.idleTime().recordFault(scheduler.now());
     }
 
@@ -323,12 +322,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public CompletableFuture<ClusterSystem> start(int number) {
         var node = nodes.get(number);
-        var started = new CompletableFuture<ClusterSystem>();
-        scheduler.call(() -> {
-            node.join();
-            started.complete(node);
-        });
-        return started;
+        return runAsync(node::join).thenApply(any -> node);
     }
 
     /** Starts an additional node, which joins the cluster and is not a founder. Returns its number. */

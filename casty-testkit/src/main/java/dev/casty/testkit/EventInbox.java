@@ -2,13 +2,13 @@ package dev.casty.testkit;
 
 import dev.casty.SystemEvent;
 import dev.casty.telemetry.SystemListener;
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import org.jspecify.annotations.Nullable;
 
 /** Collects a simulated system's events, such as failures, restarts and dead letters, for assertions. */
 final class EventInbox extends Inbox<SystemEvent> implements SystemListener {
-    EventInbox(SimulationDriver driver) {
-        super(driver);
+    EventInbox(SimulationScheduler scheduler) {
+        super(scheduler);
     }
 
     @Override

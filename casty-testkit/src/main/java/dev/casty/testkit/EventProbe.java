@@ -2,7 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,20 +22,18 @@ public final class EventProbe<E> extends Inbox<E> {
     /** Longer than a failover, and than a stream waits for a stopped actor. */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
 
-    private final SimulationDriver driver;
     private final List<EventPosition> positions = new ArrayList<>();
 
     private Flow.@Nullable Subscription subscription;
     private boolean hasEnded;
     private @Nullable Throwable failure;
 
-    private EventProbe(SimulationDriver driver) {
-        super(driver);
-        this.driver = driver;
+    private EventProbe(SimulationScheduler scheduler) {
+        super(scheduler);
     }
 
-    static <E> EventProbe<E> subscribe(SimulationDriver driver, Flow.Publisher<Emitted<E>> events) {
-        var probe = new EventProbe<E>(driver);
+    static <E> EventProbe<E> subscribe(SimulationScheduler scheduler, Flow.Publisher<Emitted<E>> events) {
+        var probe = new EventProbe<E>(scheduler);
         Objects.requireNonNull(events, "events").subscribe(probe.new Receiver());
         return probe;
     }
@@ -74,7 +72,7 @@ public final class EventProbe<E> extends Inbox<E> {
     }
 
     private void awaitEnd(String expected) {
-        boolean isInTime = driver.await(END_TIMEOUT, () -> hasEnded);
+        boolean isInTime = scheduler.await(END_TIMEOUT, () -> hasEnded);
         expectNothing(Duration.ZERO);
         if (!isInTime) {
             throw new AssertionError("the event probe expected " + expected + ", but the stream is still open after "
@@ -119,7 +117,7 @@ public final class EventProbe<E> extends Inbox<E> {
         @Override
         public void onComplete() {
             hasEnded = true;
-            driver.signal();
+            scheduler.wakeDriver();
         }
     }
 }

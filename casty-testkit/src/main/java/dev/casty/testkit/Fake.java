@@ -5,7 +5,7 @@ import dev.casty.ReplyTo;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Outcome;
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.stub.StubActor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class Fake<R extends ActorRef> extends Inbox<Object> {
-    private final SimulationDriver driver;
     private final StubActor<R> stub;
     /** Newest first. */
     private final List<Rule<?>> rules = new ArrayList<>();
@@ -43,9 +42,8 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
     /** The stub for one message type. If the answer is null, the fake never replies. */
     private record Rule<M>(Class<M> type, @Nullable Answer<? super M> answer) {}
 
-    Fake(SimulationDriver driver, StubActor<R> stub) {
-        super(driver);
-        this.driver = driver;
+    Fake(SimulationScheduler scheduler, StubActor<R> stub) {
+        super(scheduler);
         this.stub = stub;
         stub.setHandler(this::handle);
     }
@@ -107,7 +105,8 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
             return answerTo(message);
         }
         var asker = hasReply(message) ? asked.get() : null;
-        driver.schedule(least, most, () -> {
+        // The timer belongs to no process, so it fires even if the system has crashed by then.
+        scheduler.schedule(scheduler.between(least.toNanos(), most.toNanos()), () -> {
             add(message);
             replyAfterDelay(message, asker);
         });
@@ -135,7 +134,7 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
                 }
             }
         } catch (AssertionError e) {
-            driver.fail(e); // Otherwise only the asking actor would see the error.
+            scheduler.fail(e); // Otherwise only the asking actor would see the error.
             throw e;
         }
         if (!hasReply(message)) {

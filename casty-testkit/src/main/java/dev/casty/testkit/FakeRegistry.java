@@ -4,7 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.spi.ActorType;
 import dev.casty.testkit.lookup.ActorTypeLookup;
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.stub.ProbeType;
 import dev.casty.testkit.stub.StubActor;
 import java.time.Duration;
@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 final class FakeRegistry {
     private static final Duration AWAIT_TIMEOUT = Duration.ofDays(1);
 
-    private final SimulationDriver driver;
+    private final SimulationScheduler scheduler;
     private final List<StubActor<?>> stubs = new ArrayList<>();
     private int probes;
 
-    FakeRegistry(SimulationDriver driver) {
-        this.driver = driver;
+    FakeRegistry(SimulationScheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     <M> Probe<M> probe(Class<M> type, ActorSystem system) {
         var receiverType = ActorTypeLookup.accepting(Objects.requireNonNull(type, "type"));
         var name = ++probes == 1 ? "probe" : "probe-" + probes;
         ActorType<?, ?> actorType = receiverType == null ? new ProbeType(type) : receiverType;
-        return new Probe<>(driver, register(name, actorType, system), type);
+        return new Probe<>(scheduler, register(name, actorType, system), type);
     }
 
     <R extends ActorRef> Fake<R> fake(String name, Class<R> ref, ActorSystem system) {
-        return new Fake<>(driver, register(name, ActorTypeLookup.byRef(Objects.requireNonNull(ref, "ref")), system));
+        return new Fake<>(scheduler, register(name, ActorTypeLookup.byRef(Objects.requireNonNull(ref, "ref")), system));
     }
 
     private <R extends ActorRef> StubActor<R> register(String name, ActorType<?, R> type, ActorSystem system) {
@@ -51,8 +51,8 @@ final class FakeRegistry {
 
     <T extends @Nullable Object> T await(CompletionStage<T> awaited) {
         var future = awaited.toCompletableFuture();
-        var unused = awaited.whenComplete((result, failure) -> driver.signal());
-        if (!driver.await(AWAIT_TIMEOUT, future::isDone)) {
+        var unused = awaited.whenComplete((result, failure) -> scheduler.wakeDriver());
+        if (!scheduler.await(AWAIT_TIMEOUT, future::isDone)) {
             throw new AssertionError("the stage did not complete within a day of virtual time");
         }
         return future.join();

@@ -1,6 +1,6 @@
 package dev.casty.testkit;
 
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.trace.Redaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,12 +23,12 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
     /** The number of earlier messages that an assertion error shows. */
     private static final int MAX_MESSAGES_SHOWN = 10;
 
-    private final SimulationDriver driver;
+    final SimulationScheduler scheduler;
     private final List<M> received = new ArrayList<>();
     private int next;
 
-    Inbox(SimulationDriver driver) {
-        this.driver = driver;
+    Inbox(SimulationScheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     /** The name used in assertion errors, such as {@code /bank}. */
@@ -36,7 +36,7 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
 
     final void add(M message) {
         received.add(message);
-        driver.signal();
+        scheduler.wakeDriver();
     }
 
     /** Returns all messages received so far, in order, including consumed ones. Doesn't run the simulation. */
@@ -94,9 +94,9 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
      */
     public final <T extends M> T skipTo(Class<T> type) {
         Objects.requireNonNull(type, "type");
-        var end = driver.now().plus(DEFAULT_TIMEOUT);
+        long end = scheduler.now() + DEFAULT_TIMEOUT.toNanos();
         while (true) {
-            var message = take("a " + type.getSimpleName(), end.minus(driver.now()));
+            var message = take("a " + type.getSimpleName(), Duration.ofNanos(end - scheduler.now()));
             if (type.isInstance(message)) {
                 return type.cast(message);
             }
@@ -109,13 +109,13 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
      * @throws AssertionError if a message arrives, or if an earlier message hasn't been consumed yet
      */
     public final void expectNothing(Duration within) {
-        if (driver.await(within, () -> next < received.size())) {
+        if (scheduler.await(within, () -> next < received.size())) {
             throw unexpected("nothing", received.get(next));
         }
     }
 
     private M take(String expected, Duration within) {
-        if (!driver.await(within, () -> next < received.size())) {
+        if (!scheduler.await(within, () -> next < received.size())) {
             throw new AssertionError(name() + " expected " + expected + ", but got nothing within " + within.toMillis()
                     + " ms of virtual time" + recentMessages());
         }

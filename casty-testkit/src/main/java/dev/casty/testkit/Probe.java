@@ -3,7 +3,7 @@ package dev.casty.testkit;
 import dev.casty.Recipient;
 import dev.casty.spi.Forwarding;
 import dev.casty.spi.GeneratedRef;
-import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.stub.StubActor;
 
 /**
@@ -21,8 +21,8 @@ import dev.casty.testkit.stub.StubActor;
 public final class Probe<M> extends Inbox<M> implements Recipient<M>, Forwarding {
     private final StubActor<?> stub;
 
-    Probe(SimulationDriver driver, StubActor<?> stub, Class<M> type) {
-        super(driver);
+    Probe(SimulationScheduler scheduler, StubActor<?> stub, Class<M> type) {
+        super(scheduler);
         this.stub = stub;
         stub.setHandler((message, asked) -> {
             add(type.cast(message));

@@ -16,7 +16,6 @@ import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.run.MonitoredTestRunner;
 import dev.casty.testkit.run.SimulationRun;
 import dev.casty.testkit.scheduler.SimulatedProcess;
-import dev.casty.testkit.scheduler.SimulationDriver;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.scheduler.VirtualClock;
 import java.time.Duration;
@@ -82,9 +81,8 @@ public final class Simulation implements AutoCloseable {
         scheduler = run.start(random.split());
         clock = new VirtualClock(scheduler);
         disk = journal == null ? null : new SimulatedDisk(scheduler, journal);
-        var driver = new SimulationDriver(scheduler);
-        fakes = new FakeRegistry(driver);
-        events = new EventInbox(driver);
+        fakes = new FakeRegistry(scheduler);
+        events = new EventInbox(scheduler);
         process = new SimulatedProcess(scheduler);
         system = start();
         chance = new Chance(random.split(), run.decisions());
@@ -333,7 +331,7 @@ public final class Simulation implements AutoCloseable {
      * @since 0.1.0
      */
     public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
-        return EventProbe.subscribe(new SimulationDriver(scheduler), events);
+        return EventProbe.subscribe(scheduler, events);
     }
 
     /**
@@ -363,7 +361,7 @@ public final class Simulation implements AutoCloseable {
      * Fakes and probes keep working.
      */
     public void crash() {
-        run.note("the process is killed, and another one starts");
+        run.trace().note("the process is killed, and another one starts");
         process.kill();
         if (disk != null) {
             disk.crash();
@@ -376,7 +374,7 @@ public final class Simulation implements AutoCloseable {
      * {@link #crash}, spawn the actors again.
      */
     public void restart() {
-        run.note("the system is closed, and another one starts");
+        run.trace().note("the system is closed, and another one starts");
         system.close();
         startNewProcess();
     }
@@ -402,7 +400,7 @@ public final class Simulation implements AutoCloseable {
      * @throws IllegalStateException if the simulation has no journal
      */
     public void fillDisk(boolean full) {
-        run.note(full ? "the disk is full" : "the disk has room again");
+        run.trace().note(full ? "the disk is full" : "the disk has room again");
         disk().setFull(full);
     }
 

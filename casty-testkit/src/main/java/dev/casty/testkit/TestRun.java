@@ -171,11 +171,11 @@ public final class TestRun {
 
     /** Returns the formatted trace, which is empty unless the run is traced. */
     public String trace() {
-        return run.formatTrace();
+        return run.trace().format();
     }
 
     /** Returns the nondeterministic calls in the classes of the run's actors. */
     public List<String> blindSpots() {
-        return run.nondeterministicCalls();
+        return run.trace().nondeterministicCalls();
     }
 }

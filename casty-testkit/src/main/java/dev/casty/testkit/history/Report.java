@@ -1,7 +1,6 @@
 package dev.casty.testkit.history;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The result of a {@link Linearizability} check.
@@ -56,9 +55,7 @@ public record Report(int keys, int operations, long steps, List<Violation> viola
                     .append(undecided)
                     .append(". To decide them, read more often or make the replies reveal more of the state");
         }
-        return text.append(violations.stream()
-                        .map(each -> "\n" + each.explanation())
-                        .collect(Collectors.joining()))
-                .toString();
+        violations.forEach(each -> text.append('\n').append(each.explanation()));
+        return text.toString();
     }
 }

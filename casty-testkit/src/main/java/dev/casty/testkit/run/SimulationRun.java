@@ -7,41 +7,37 @@ import dev.casty.testkit.seeds.DecisionMask;
 import dev.casty.testkit.seeds.Decisions;
 import dev.casty.testkit.trace.Trace;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one simulation run: its seed, random decisions, scheduler and trace. */
 public final class SimulationRun {
-    /** Whether the run has a trace listener, and whether that listener records anything. */
-    private enum Tracing {
-        NONE,
-        DISCARDING,
-        RECORDING
-    }
 
     private final long seed;
     private final Decisions decisions;
-    private final Tracing tracing;
+    private final boolean isObserved;
+    private final Trace trace;
     /** Volatile because the watchdog reads it. */
     private volatile @Nullable SimulationScheduler scheduler;
 
     private volatile @Nullable StallError abandonedWith;
-    private @Nullable Trace trace;
 
-    private SimulationRun(long seed, Decisions decisions, Tracing tracing) {
+    private SimulationRun(long seed, Decisions decisions, boolean isObserved, boolean isTraced) {
         this.seed = seed;
         this.decisions = decisions;
-        this.tracing = tracing;
+        this.isObserved = isObserved;
+        trace = new Trace(() -> Objects.requireNonNull(scheduler, "scheduler").now(), isTraced);
     }
 
     /** Creates a run without a listener. */
     public static SimulationRun untraced(long seed) {
-        return new SimulationRun(seed, new Decisions(DecisionMask.ALL), Tracing.NONE);
+        return new SimulationRun(seed, new Decisions(DecisionMask.ALL), /* isObserved= */ false, /* isTraced= */ false);
     }
 
     /** Creates a run with a listener, so that it has the same schedule whether or not it records a trace. */
     public static SimulationRun observed(long seed, Decisions decisions, boolean isTraced) {
-        return new SimulationRun(seed, decisions, isTraced ? Tracing.RECORDING : Tracing.DISCARDING);
+        return new SimulationRun(seed, decisions, /* isObserved= */ true, isTraced);
     }
 
     public long seed() {
@@ -83,13 +79,10 @@ public final class SimulationRun {
         return abandonedWith != null || current == null ? abandonedWith : current.failure();
     }
 
-    /** Creates the run's scheduler and trace. */
+    /** Creates the run's scheduler. */
     public SimulationScheduler start(SplittableRandom random) {
         var created = new SimulationScheduler(random, decisions);
         scheduler = created;
-        if (tracing != Tracing.NONE) {
-            trace = new Trace(created::now, tracing == Tracing.RECORDING);
-        }
         return created;
     }
 
@@ -99,25 +92,13 @@ public final class SimulationRun {
         return scheduler;
     }
 
-    /** Returns the trace listeners for one system. {@code place} is appended to its actors' paths in the trace. */
+    /** Returns the trace listeners for one system. {@code nodeSuffix} is appended to its actors' paths. */
     public List<SystemListener> traceListeners(String nodeSuffix) {
-        return trace == null ? List.of() : List.of(trace.recorder(nodeSuffix));
+        return isObserved ? List.of(trace.recorder(nodeSuffix)) : List.of();
     }
 
-    /** Adds an event that occurs outside any actor system, such as an injected fault, to the trace. */
-    public void note(String text) {
-        if (trace != null) {
-            trace.note(text);
-        }
-    }
-
-    /** Returns the formatted trace, which is empty if the simulation hasn't started. */
-    public String formatTrace() {
-        return trace == null ? "" : trace.format();
-    }
-
-    /** Describes the nondeterministic calls in the classes of the run's actors. */
-    public List<String> nondeterministicCalls() {
-        return trace == null ? List.of() : trace.nondeterministicCalls();
+    /** Returns the trace, which is empty until the simulation has started. */
+    public Trace trace() {
+        return trace;
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.testkit.scheduler;
 import dev.casty.Cancellable;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.testkit.seeds.Decisions;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -147,6 +148,17 @@ public final class SimulationScheduler {
         }
         isDriverAwaiting = false;
         return condition.getAsBoolean();
+    }
+
+    /**
+     * Advances virtual time until the condition holds or the timeout expires, and returns whether it holds. The
+     * condition is reevaluated early only after a call to {@link #wakeDriver}.
+     */
+    public boolean await(Duration timeout, BooleanSupplier condition) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout must not be negative, but was " + timeout);
+        }
+        return driveUntil(now + timeout.toNanos(), condition);
     }
 
     /** Makes the driver runnable if it is waiting for a condition. */
@@ -419,7 +431,7 @@ public final class SimulationScheduler {
     }
 
     /** Makes the driver throw the error when it next resumes. */
-    void fail(AssertionError error) {
+    public void fail(AssertionError error) {
         failure = error;
     }
 
