@@ -12,7 +12,7 @@
   <artifactId>casty-samples</artifactId>
 
   <name>Casty Samples</name>
-  <description>The programs of the user guide, one folder per chapter, and the tests of their output.</description>
+  <description>The programs of the user guide, one package per chapter, and the tests of their output.</description>
 
   <properties>
     <sample.parent>${project.basedir}/parent</sample.parent>
@@ -49,65 +49,9 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>chapters</id>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>readme/src/main/java</source>
-                <source>first-cart/src/main/java</source>
-                <source>asking/src/main/java</source>
-                <source>lifecycle/src/main/java</source>
-                <source>supervision/src/main/java</source>
-                <source>behaviours/src/main/java</source>
-                <source>children/src/main/java</source>
-                <source>unions/src/main/java</source>
-                <source>timers/src/main/java</source>
-                <source>provided/src/main/java</source>
-                <source>mixed-handlers/src/main/java</source>
-                <source>overload/src/main/java</source>
-                <source>durable-cart/src/main/java</source>
-                <source>checkout/src/main/java</source>
-                <source>sagas/src/main/java</source>
-                <source>evolution/src/main/java</source>
-                <source>cluster/src/main/java</source>
-                <source>sharding/src/main/java</source>
-                <source>replicated-cart/src/main/java</source>
-                <source>development-cluster/src/main/java</source>
-                <source>monitoring/src/main/java</source>
-                <source>tracing/src/main/java</source>
-                <source>night-shift/src/main/java</source>
-                <source>testing/src/main/java</source>
-              </sources>
-            </configuration>
-          </execution>
-          <execution>
-            <id>chapter-on-testing</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>testing/src/test/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
-      <!-- Runs the program in one folder: mvn -q -pl samples -am compile exec:exec -Dsample=first-cart -->
+      <!-- Runs one program: mvn -q -pl samples -am compile exec:exec -Dsample=first-cart -->
       <id>run</id>
       <activation>
         <property>
@@ -125,7 +69,7 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- A sample's package is named after the first word of its folder. -->
+                <!-- A sample's package is the first word of its name. -->
                 <id>package-of-sample</id>
                 <goals>
                   <goal>regex-property</goal>

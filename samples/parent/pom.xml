@@ -19,7 +19,7 @@
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- -Dcasty.schema.update=true records compatible changes in each sample's casty.schema. Add -Dcheck.skip, because
+    <!-- -Dcasty.schema.update=true records compatible changes in each module's casty.schema. Add -Dcheck.skip, because
          the option warns about the samples that need none. -->
     <casty.schema.update>false</casty.schema.update>
     <sample.parent>${project.basedir}/../parent</sample.parent>

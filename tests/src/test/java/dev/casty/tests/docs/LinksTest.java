@@ -28,7 +28,7 @@ class LinksTest {
 
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(Source.ROOT.resolve("docs"))) {
-            var top = Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md").map(Source.ROOT::resolve);
+            var top = Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "samples/README.md").map(Source.ROOT::resolve);
             return Stream.concat(
                             top,
                             docs.filter(file -> file.toString().endsWith(".md")).sorted())
@@ -79,7 +79,21 @@ class LinksTest {
             var page = Files.readString(GUIDE.resolve(row.group(1)));
             assertThat(row.group(2).replace("`", "").split(", "))
                     .as("the samples of %s", row.group(1))
-                    .allSatisfy(sample -> assertThat(page).contains("<!-- snippet: samples/" + sample + "/src/"));
+                    .allSatisfy(sample -> assertThat(page).containsPattern(snippetOf(sample)));
+        }
+    }
+
+    @Test
+    void theIndexOfTheSamplesLinksToEachProjectAndProgram() throws IOException {
+        var samples = Source.ROOT.resolve("samples");
+        var linked = LINK.matcher(prose(samples.resolve("README.md")))
+                .results()
+                .map(link -> samples.resolve(link.group(1)))
+                .toList();
+        try (var folders = Files.list(samples);
+                var programs = Files.list(samples.resolve("src/main/java/casty/samples"))) {
+            var projects = folders.filter(each -> Files.exists(each.resolve("pom.xml")));
+            assertThat(linked).containsAll(Stream.concat(projects, programs).toList());
         }
     }
 
@@ -105,6 +119,12 @@ class LinksTest {
     private static List<MatchResult> firstPath() throws IOException {
         var firstSection = Files.readString(GUIDE.resolve("index.md")).split("\n## ", -1)[1];
         return CHAPTER_WITH_SAMPLES.matcher(firstSection).results().toList();
+    }
+
+    /** Matches a snippet marker for a sample, whose package is the first word of its name. */
+    private static Pattern snippetOf(String sample) {
+        var packageName = sample.replaceFirst("-.*", "");
+        return Pattern.compile("<!-- snippet: samples/src/\\w+/java/casty/samples/" + packageName + "/");
     }
 
     private static String lastLine(Path page) throws IOException {
