@@ -150,10 +150,9 @@ final class RecordingCell implements ActorCell {
 
     @Override
     public boolean cancelReminder(String name) {
+        boolean wasSet = hasReminder(name);
         called("cancelReminder(" + name + ")");
-        return log.all().stream()
-                .anyMatch(
-                        each -> each instanceof Effect.Reminds set && set.name().equals(name));
+        return wasSet;
     }
 
     @Override

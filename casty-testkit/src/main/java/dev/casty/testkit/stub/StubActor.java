@@ -45,7 +45,7 @@ public final class StubActor<R extends ActorRef> {
     }
 
     Handler handler() {
-        return Objects.requireNonNull(handler, "part");
+        return Objects.requireNonNull(handler, "handler");
     }
 
     public void spawnIn(ActorSystem system) {

@@ -10,6 +10,8 @@ import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetContext;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
+import dev.casty.tests.puppet.StoredPuppet;
+import dev.casty.tests.puppet.StoredPuppetContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,15 @@ class AloneTest {
                         new Effect.Scheduled(Duration.ofMinutes(1), NOTE),
                         new Effect.Replied("later"),
                         new Effect.Called("stop"));
+    }
+
+    @Test
+    void aReminderIsCanceledOnlyOnce() {
+        var durable = Alone.with(StoredPuppetContext.class).context();
+        durable.remind("due", Duration.ofMinutes(1), new StoredPuppet.Hold(1));
+
+        assertThat(durable.cancelReminder("due")).isTrue();
+        assertThat(durable.cancelReminder("due")).isFalse();
     }
 
     @Test
