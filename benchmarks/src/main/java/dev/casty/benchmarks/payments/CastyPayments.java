@@ -1,6 +1,7 @@
 package dev.casty.benchmarks.payments;
 
 import dev.casty.ActorSystem;
+import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.saga.GetResult;
 
 /** The payment service on Casty. No ref is kept between calls. */
@@ -29,8 +30,17 @@ record CastyPayments(ActorSystem system) implements PaymentNode {
             case SAGA -> {
                 var transfer = TransferRef.of(system, payment.id());
                 transfer.ask(new Transfer.Order(payment.payer(), payment.payee(), Payment.CENTS));
-                transfer.ask(new GetResult());
+                awaitResult(transfer);
             }
+        }
+    }
+
+    /** A waiting ask fails if its saga moves, as some do while a new cluster balances its shards. */
+    private static void awaitResult(TransferRef transfer) {
+        try {
+            transfer.ask(new GetResult());
+        } catch (QuorumUnavailableException moved) {
+            transfer.ask(new GetResult());
         }
     }
 

@@ -35,8 +35,7 @@ public enum PaymentLoad {
     PaymentLoad warmUpLoad() {
         return switch (this) {
             case MERCHANT, STORED_IDS -> TRANSFER;
-            case CONTENDED -> ATOMIC;
-            case WALLET, DEPOSIT, TRANSFER, ATOMIC, SAGA -> this;
+            case WALLET, DEPOSIT, TRANSFER, ATOMIC, CONTENDED, SAGA -> this;
         };
     }
 
