@@ -28,7 +28,8 @@ class LinksTest {
 
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(Source.ROOT.resolve("docs"))) {
-            var top = Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "samples/README.md").map(Source.ROOT::resolve);
+            var top = Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "samples/README.md")
+                    .map(Source.ROOT::resolve);
             return Stream.concat(
                             top,
                             docs.filter(file -> file.toString().endsWith(".md")).sorted())
