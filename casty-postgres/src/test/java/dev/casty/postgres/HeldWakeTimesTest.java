@@ -64,7 +64,7 @@ class HeldWakeTimesTest {
     @Test
     void aHoldCanBeExtendedUntilItIsReleased() {
         try (var open = sql.journal().open()) {
-            var holds = Objects.requireNonNull(ReadModels.wakeHoldsOf(open));
+            var holds = Objects.requireNonNull(ReadModels.of(open).wakeHolds());
             write(open, null, "/waiting", 1, 10_000, true);
 
             assertThat(holds.extend("/waiting", 18_000)).isTrue();

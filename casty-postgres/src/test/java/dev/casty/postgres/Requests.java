@@ -26,7 +26,7 @@ final class Requests {
     private Requests() {}
 
     static RequestStore of(OpenJournal journal) {
-        return Objects.requireNonNull(ReadModels.requestsOf(journal));
+        return Objects.requireNonNull(ReadModels.of(journal).requestStore());
     }
 
     static RequestRow row(String actor, String id, String reply) {

@@ -234,12 +234,13 @@ final class SimulatedDatabase {
 
         @Override
         public LogStore logStore() {
-            return new SimulatedLog(Objects.requireNonNull(ReadModels.logOf(delegate), "log"), this::requireReachable);
+            return new SimulatedLog(
+                    Objects.requireNonNull(ReadModels.of(delegate).logStore(), "log"), this::requireReachable);
         }
 
         @Override
         public RequestStore requestStore() {
-            var store = Objects.requireNonNull(ReadModels.requestsOf(delegate), "requests");
+            var store = Objects.requireNonNull(ReadModels.of(delegate).requestStore(), "requests");
             return new RequestStore() {
                 @Override
                 public boolean isEnabled() {

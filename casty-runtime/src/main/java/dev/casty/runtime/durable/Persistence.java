@@ -60,7 +60,7 @@ public final class Persistence {
             @Nullable RequestStore requests) {
         this.actor = actor;
         var key = actor.path();
-        var turns = ReadModels.tenureOf(journal);
+        var turns = ReadModels.of(journal).tenure();
         var tenure = turns == null ? null : new TenureGuard(turns, key);
         appender = new JournalAppender(actor, key, journal, dispatcher, tenure);
         snapshots = new SnapshotWriter(appender);

@@ -236,7 +236,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public @Nullable LogStore logStore() {
-        return ReadModels.logOf(completeJournal);
+        return ReadModels.of(completeJournal).logStore();
     }
 
     @Override
@@ -246,7 +246,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public @Nullable RequestStore requestStore() {
-        return ReadModels.requestsOf(completeJournal);
+        return ReadModels.of(completeJournal).requestStore();
     }
 
     @Override

@@ -89,7 +89,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             journal.onWrite(listeners::journalWritten);
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
-        healthChecks.add(() -> ReadModels.warningsOf(journal));
+        healthChecks.add(() -> ReadModels.of(journal).warnings());
         healthChecks.add(environment.queries()::health);
         healthChecks.add(environment.projections()::health);
         healthChecks.add(environment.limits()::health);
@@ -111,7 +111,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
                 DependencyCheck.checkStorage(
                         config.name(),
                         config.provisions(),
-                        new StorageSupport(true, ReadModels.logOf(journal) != null));
+                        new StorageSupport(true, ReadModels.of(journal).logStore() != null));
             } catch (RuntimeException e) {
                 journal.close();
                 throw e;
@@ -138,7 +138,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private LocalSystem startWakeUps() {
         var poller = ownWakeUpPoller();
         if (poller != null) {
-            var tenure = ReadModels.tenureOf(journal);
+            var tenure = ReadModels.of(journal).tenure();
             if (tenure != null) {
                 tenure.listen(environment::tenureChanged);
                 environment.effects().setOtherReleases(tenure::otherReleases);
@@ -326,7 +326,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         if (poller != null) {
             poller.stop();
         }
-        var tenure = ReadModels.tenureOf(journal);
+        var tenure = ReadModels.of(journal).tenure();
         if (tenure != null) {
             tenure.resign();
         }

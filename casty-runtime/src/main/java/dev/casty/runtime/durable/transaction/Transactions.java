@@ -79,7 +79,7 @@ public final class Transactions {
             @Nullable SystemHost host,
             Function<String, Surroundings> surroundings) {
         this.ownJournal = ownJournal;
-        tenure = ReadModels.tenureOf(ownJournal);
+        tenure = ReadModels.of(ownJournal).tenure();
         this.host = host;
         holds = new Holds(node, system, new Waits(platform), host, surroundings);
         starts = new StartQueue(holds.waits);
@@ -135,7 +135,7 @@ public final class Transactions {
     }
 
     boolean hasRequestTable() {
-        var requests = ReadModels.requestsOf(journal());
+        var requests = ReadModels.of(journal()).requestStore();
         return requests != null && requests.isEnabled();
     }
 

@@ -53,11 +53,11 @@ public final class SystemQueries implements QuerySource {
             Function<String, Surroundings> surroundings,
             Function<String, CompletableFuture<?>> rewrite) {
         this.journal = journal;
-        var tables = ReadModels.viewsOf(journal);
+        var tables = ReadModels.of(journal).viewStore();
         var reads = new BlockingReads(platform, askTimeout);
         views = tables != null || journal == null ? tables : new ViewScan(journal, scope, reads, platform.clock());
         maxWait = askTimeout.dividedBy(2);
-        support = new StorageSupport(views != null, ReadModels.logOf(journal) != null);
+        support = new StorageSupport(views != null, ReadModels.of(journal).logStore() != null);
         Function<String, Surroundings> byName = name -> surroundings.apply(scope + name);
         rows = new ScratchActors(
                 provisions,
@@ -101,7 +101,7 @@ public final class SystemQueries implements QuerySource {
     }
 
     private LogStore log(ActorType<?, ?> type) {
-        var log = ReadModels.logOf(journal);
+        var log = ReadModels.of(journal).logStore();
         if (log == null) {
             throw new IllegalStateException(StorageSupport.lacksEventLog(type));
         }

@@ -134,32 +134,32 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
 
     @Override
     public @Nullable ViewStore viewStore() {
-        return ReadModels.viewsOf(delegate);
+        return ReadModels.of(delegate).viewStore();
     }
 
     @Override
     public @Nullable LogStore logStore() {
-        return ReadModels.logOf(delegate);
+        return ReadModels.of(delegate).logStore();
     }
 
     @Override
     public @Nullable RequestStore requestStore() {
-        return ReadModels.requestsOf(delegate);
+        return ReadModels.of(delegate).requestStore();
     }
 
     @Override
     public @Nullable Tenure tenure() {
-        return ReadModels.tenureOf(delegate);
+        return ReadModels.of(delegate).tenure();
     }
 
     @Override
     public @Nullable WakeHolds wakeHolds() {
-        return ReadModels.wakeHoldsOf(delegate);
+        return ReadModels.of(delegate).wakeHolds();
     }
 
     @Override
     public List<Health.Reason> warnings() {
-        return ReadModels.warningsOf(delegate);
+        return ReadModels.of(delegate).warnings();
     }
 
     @Override

@@ -47,27 +47,8 @@ public interface ReadModels {
         return journal instanceof ReadModels models ? models.storedCopies() : null;
     }
 
-    static @Nullable RequestStore requestsOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.requestStore() : null;
-    }
-
-    static @Nullable ViewStore viewsOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.viewStore() : null;
-    }
-
-    static @Nullable LogStore logOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.logStore() : null;
-    }
-
-    static @Nullable Tenure tenureOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.tenure() : null;
-    }
-
-    static @Nullable WakeHolds wakeHoldsOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.wakeHolds() : null;
-    }
-
-    static List<Health.Reason> warningsOf(@Nullable OpenJournal journal) {
-        return journal instanceof ReadModels models ? models.warnings() : List.of();
+    /** Returns the stores of a journal, all of which are null unless it implements this interface. */
+    static ReadModels of(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models : () -> null;
     }
 }

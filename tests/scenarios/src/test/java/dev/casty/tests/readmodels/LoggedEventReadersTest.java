@@ -77,7 +77,7 @@ class LoggedEventReadersTest {
         }
 
         LogStore log() {
-            return Objects.requireNonNull(ReadModels.logOf(opened));
+            return Objects.requireNonNull(ReadModels.of(opened).logStore());
         }
 
         int stateBytes() {

@@ -137,7 +137,7 @@ public final class Activation {
 
     /** Returns null unless the actor's lease can be extended without a write. */
     public @Nullable WakeHolds wakeHolds() {
-        return ReadModels.wakeHoldsOf(persistence.journal());
+        return ReadModels.of(persistence.journal()).wakeHolds();
     }
 
     public void count(Count count) {
