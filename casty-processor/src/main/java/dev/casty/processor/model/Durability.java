@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Describes whether an actor is {@code @Durable} and, if so, which state it persists. */
 public sealed interface Durability {
@@ -94,6 +95,15 @@ public sealed interface Durability {
             return isCustom()
                     ? List.of()
                     : fields.stream().filter(Field::isPersisted).toList();
+        }
+
+        public List<String> fieldNames() {
+            return fields.stream().map(Field::name).toList();
+        }
+
+        /** Returns the fields of all behaviors that recovery restores. */
+        public Stream<Field> behaviorFields() {
+            return behaviors.stream().flatMap(each -> each.restoredFields().stream());
         }
 
         /** Returns the persisted fields in the order in which generated code numbers and restores them. */

@@ -8,21 +8,24 @@ public sealed interface MisplacedAnnotation {
     Origin origin();
 
     /**
-     * A handler or hook in a final class that is neither an actor nor a behavior, so no actor can inherit it.
+     * A handler, hook or state method that is never called.
      *
      * @param annotation the simple name of its annotation
-     * @param inActor whether the class is nested in an actor
      */
-    record MethodOutsideActor(String annotation, String method, Declaration holder, boolean inActor, Origin origin)
+    record UncalledMethod(String annotation, String method, Declaration holder, Place place, Origin origin)
             implements MisplacedAnnotation {}
 
-    /** A hook in a behavior. Hooks belong to the actor. */
-    record HookInBehavior(String annotation, String method, Declaration holder, Origin origin)
-            implements MisplacedAnnotation {}
-
-    /** A {@code @SaveState} or {@code @LoadState} method in an actor that is not durable. */
-    record UnusedStateMethod(String annotation, String method, Declaration holder, Origin origin)
-            implements MisplacedAnnotation {}
+    /** The kind of class that declares an {@link UncalledMethod}. */
+    enum Place {
+        /** A final class that is neither an actor nor a behavior, so no actor can inherit the method. */
+        PLAIN_CLASS,
+        /** Such a class that is nested in an actor. */
+        CLASS_IN_ACTOR,
+        /** A behavior, which has no hooks because they belong to the actor. */
+        BEHAVIOR,
+        /** An actor that is not durable, and therefore neither saves nor loads its state. */
+        TRANSIENT_ACTOR
+    }
 
     /**
      * A {@code @Queryable} annotation outside a durable actor.

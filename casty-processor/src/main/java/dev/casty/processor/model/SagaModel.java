@@ -167,6 +167,10 @@ public record SagaModel(
         public String identifier() {
             return SagaModel.identifier(name);
         }
+
+        public Origin origin() {
+            return body.method().origin();
+        }
     }
 
     /** Returns the name of a step as part of a generated identifier. */

@@ -5,13 +5,12 @@ import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.MisplacedAnnotation;
 import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
 import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
-import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
-import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
-import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
+import dev.casty.processor.model.MisplacedAnnotation.Place;
+import dev.casty.processor.model.MisplacedAnnotation.UncalledMethod;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Declarations;
@@ -52,6 +51,10 @@ public final class MisplacedAnnotationReader {
                     HOOKS, STATE_METHODS, List.of(KnownTypes.ON_RESULT, ViewReader.VIEW))
             .flatMap(List::stream)
             .toList();
+
+    /** The annotations of handlers, hooks and the other instance methods that generated code calls. */
+    private static final List<ClassName> CALLED =
+            Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()).toList();
 
     private static final List<ClassName> REQUIRE_ACTOR = List.of(
             KnownTypes.DURABLE,
@@ -120,9 +123,7 @@ public final class MisplacedAnnotationReader {
         boolean isActor = Annotations.has(holder, KnownTypes.ACTOR);
         boolean isConstructor = method.getKind() == ElementKind.CONSTRUCTOR;
         // Other rules report the unsupported parameters of handlers and hooks.
-        boolean isCalled = annotated(method, Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()))
-                .findAny()
-                .isPresent();
+        boolean isCalled = CALLED.stream().anyMatch(each -> Annotations.has(method, each));
         return (isActor && isConstructor) || Sagas.isSaga(holder) || isCalled || Annotations.anyUnknown(holder)
                 ? Stream.empty()
                 : Stream.of(new MisplacedProvided(
@@ -153,13 +154,7 @@ public final class MisplacedAnnotationReader {
     private static Stream<MisplacedAnnotation> unsaved(TypeElement actor) {
         return Annotations.has(actor, KnownTypes.DURABLE)
                 ? Stream.empty()
-                : ElementFilter.methodsIn(actor.getEnclosedElements()).stream()
-                        .flatMap(method -> annotated(method, STATE_METHODS.stream())
-                                .map(name -> new UnusedStateMethod(
-                                        name.simpleName(),
-                                        method.getSimpleName().toString(),
-                                        Declarations.read(actor),
-                                        Origin.of(method))));
+                : uncalled(actor, STATE_METHODS, Place.TRANSIENT_ACTOR);
     }
 
     /** Checks the class and its declared fields. An actor may inherit the fields of a non-final class. */
@@ -210,32 +205,21 @@ public final class MisplacedAnnotationReader {
                 || !TypeHierarchy.of(type).isResolved()) {
             return Stream.empty();
         }
-        boolean behavior = NestedBehaviors.isBehavior(type);
+        return NestedBehaviors.isBehavior(type)
+                ? uncalled(type, ACTOR_ONLY, Place.BEHAVIOR)
+                : uncalled(type, CALLED, isInActor(type) ? Place.CLASS_IN_ACTOR : Place.PLAIN_CLASS);
+    }
+
+    private static Stream<MisplacedAnnotation> uncalled(TypeElement type, List<ClassName> annotations, Place place) {
         return ElementFilter.methodsIn(type.getEnclosedElements()).stream()
-                .flatMap(method -> behavior ? hooks(type, method) : outsideActor(type, method));
-    }
-
-    private static Stream<MisplacedAnnotation> hooks(TypeElement type, ExecutableElement method) {
-        return annotated(method, ACTOR_ONLY.stream())
-                .map(name -> new HookInBehavior(
-                        name.simpleName(),
-                        method.getSimpleName().toString(),
-                        Declarations.read(type),
-                        Origin.of(method)));
-    }
-
-    private static Stream<MisplacedAnnotation> outsideActor(TypeElement type, ExecutableElement method) {
-        return annotated(method, Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()))
-                .map(name -> new MethodOutsideActor(
-                        name.simpleName(),
-                        method.getSimpleName().toString(),
-                        Declarations.read(type),
-                        isInActor(type),
-                        Origin.of(method)));
-    }
-
-    private static Stream<ClassName> annotated(ExecutableElement method, Stream<ClassName> annotations) {
-        return annotations.filter(each -> Annotations.has(method, each));
+                .flatMap(method -> annotations.stream()
+                        .filter(each -> Annotations.has(method, each))
+                        .map(each -> new UncalledMethod(
+                                each.simpleName(),
+                                method.getSimpleName().toString(),
+                                Declarations.read(type),
+                                place,
+                                Origin.of(method))));
     }
 
     private static Stream<MisplacedAnnotation> behavior(TypeElement type) {

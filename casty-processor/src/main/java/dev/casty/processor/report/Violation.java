@@ -1,5 +1,7 @@
 package dev.casty.processor.report;
 
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,6 +25,16 @@ public record Violation(
     /** Creates a violation without details or help. */
     public static Violation of(Code code, Origin origin, String summary) {
         return new Violation(code, origin, summary, List.of(), List.of(), List.of());
+    }
+
+    /** Creates a violation at a class. Its summary is the class's label, followed by {@code problem}. */
+    public static Violation about(Code code, Declaration type, String problem) {
+        return of(code, type.origin(), type.label() + " " + problem);
+    }
+
+    /** Creates a violation at a method. Its summary is the method's label, followed by {@code problem}. */
+    public static Violation about(Code code, Method method, String problem) {
+        return of(code, method.origin(), method.label() + " " + problem);
     }
 
     /** Returns a copy with these lines appended to the details. */

@@ -37,9 +37,7 @@ public record KotlinWarnings(ActorModel actor) {
         if (!(actor.durability() instanceof Durable durable)) {
             return Stream.empty();
         }
-        var fields = Stream.concat(
-                durable.persisted().stream(),
-                durable.behaviors().stream().flatMap(each -> each.restoredFields().stream()));
+        var fields = Stream.concat(durable.persisted().stream(), durable.behaviorFields());
         return Stream.concat(fields.map(Field::type), durable.saves().stream().map(Method::returnType));
     }
 

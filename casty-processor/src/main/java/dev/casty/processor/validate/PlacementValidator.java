@@ -4,16 +4,15 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.MisplacedAnnotation;
 import dev.casty.processor.model.MisplacedAnnotation.AnnotationWithoutActor;
 import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
-import dev.casty.processor.model.MisplacedAnnotation.HookInBehavior;
-import dev.casty.processor.model.MisplacedAnnotation.MethodOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedMigration;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedVersion;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
+import dev.casty.processor.model.MisplacedAnnotation.Place;
 import dev.casty.processor.model.MisplacedAnnotation.Stray;
-import dev.casty.processor.model.MisplacedAnnotation.UnusedStateMethod;
+import dev.casty.processor.model.MisplacedAnnotation.UncalledMethod;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.state.MigrationMethodRule;
@@ -29,22 +28,16 @@ public final class PlacementValidator {
     public List<Violation> validate(Collection<MisplacedAnnotation> annotations) {
         var reported = new HashSet<ClassName>();
         return annotations.stream()
-                .filter(each -> switch (each) {
-                    case MethodOutsideActor misplaced ->
-                        reported.add(misplaced.holder().name());
-                    case UnusedStateMethod unsaved ->
-                        reported.add(unsaved.holder().name());
-                    default -> true;
-                })
+                .filter(each -> !(each instanceof UncalledMethod method)
+                        || method.place() == Place.BEHAVIOR
+                        || reported.add(method.holder().name()))
                 .map(PlacementValidator::violation)
                 .toList();
     }
 
     private static Violation violation(MisplacedAnnotation annotation) {
         return switch (annotation) {
-            case MethodOutsideActor misplaced -> method(misplaced);
-            case HookInBehavior hook -> hook(hook);
-            case UnusedStateMethod unsaved -> state(unsaved);
+            case UncalledMethod uncalled -> method(uncalled);
             case MisplacedQueryable misplaced -> query(misplaced);
             case AnnotationWithoutActor misplaced -> annotation(misplaced);
             case BehaviorOutsideActor misplaced -> behavior(misplaced);
@@ -57,46 +50,33 @@ public final class PlacementValidator {
         };
     }
 
-    private static Violation method(MethodOutsideActor misplaced) {
-        var holder = misplaced.holder().name().simpleName();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        misplaced.origin(),
-                        holder + "." + misplaced.method() + " has @" + misplaced.annotation() + ", but " + holder
-                                + " is neither an actor nor a behavior")
-                .because("it is never called: the class is final, so no actor can inherit the method")
-                .help(
-                        misplaced.inActor()
-                                ? "let " + holder + " implement dev.casty.Behavior, or move the method to the actor"
-                                : "annotate " + holder + " with @Actor, or remove @" + misplaced.annotation());
-    }
-
-    private static Violation hook(HookInBehavior hook) {
-        var holder = hook.holder().name().simpleName();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        hook.origin(),
-                        holder + "." + hook.method() + " has @" + hook.annotation()
-                                + ", but hooks in a behavior are never called")
-                .help("move it to the actor; its hooks apply in all behaviors");
-    }
-
-    private static Violation state(UnusedStateMethod unsaved) {
-        var holder = unsaved.holder().name().simpleName();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        unsaved.origin(),
-                        holder + "." + unsaved.method() + " has @" + unsaved.annotation() + ", but " + holder
-                                + " is not durable")
-                .because("it is never called, because the state is not persisted")
-                .help("annotate " + holder + " with @Durable, or remove @" + unsaved.annotation());
+    private static Violation method(UncalledMethod uncalled) {
+        var holder = uncalled.holder().name().simpleName();
+        var annotation = "@" + uncalled.annotation();
+        var opening = holder + "." + uncalled.method() + " has " + annotation + ", but ";
+        return switch (uncalled.place()) {
+            case PLAIN_CLASS, CLASS_IN_ACTOR ->
+                error(uncalled, opening + holder + " is neither an actor nor a behavior")
+                        .because("it is never called: the class is final, so no actor can inherit the method")
+                        .help(
+                                uncalled.place() == Place.CLASS_IN_ACTOR
+                                        ? "let " + holder
+                                                + " implement dev.casty.Behavior, or move the method to the actor"
+                                        : "annotate " + holder + " with @Actor, or remove " + annotation);
+            case BEHAVIOR ->
+                error(uncalled, opening + "hooks in a behavior are never called")
+                        .help("move it to the actor; its hooks apply in all behaviors");
+            case TRANSIENT_ACTOR ->
+                error(uncalled, opening + holder + " is not durable")
+                        .because("it is never called, because the state is not persisted")
+                        .help("annotate " + holder + " with @Durable, or remove " + annotation);
+        };
     }
 
     private static Violation query(MisplacedQueryable misplaced) {
         var holder = misplaced.holder().name().simpleName();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        misplaced.origin(),
+        return error(
+                        misplaced,
                         misplaced.name() + " is @Queryable, but " + holder
                                 + (misplaced.isActor() ? " is not durable" : " is not an actor"))
                 .because("only the state of a durable actor can be queried")
@@ -108,9 +88,8 @@ public final class PlacementValidator {
 
     private static Violation annotation(AnnotationWithoutActor misplaced) {
         var holder = misplaced.holder().label();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        misplaced.origin(),
+        return error(
+                        misplaced,
                         "@" + misplaced.annotation() + " has no effect on " + holder + ", which is not an actor")
                 .because("it applies only to the actor class itself, and is not inherited")
                 .help(
@@ -120,10 +99,7 @@ public final class PlacementValidator {
 
     private static Violation retry(MisplacedRetry misplaced) {
         var method = misplaced.holder().name().simpleName() + "." + misplaced.method();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        misplaced.origin(),
-                        "@Retry has no effect on " + method + ", which is not a handler")
+        return error(misplaced, "@Retry has no effect on " + method + ", which is not a handler")
                 .because("only handlers are retried, not hooks or the methods that a handler calls")
                 .help("move @Retry to a method with @On, or remove it");
     }
@@ -145,22 +121,23 @@ public final class PlacementValidator {
     private static Violation provision(MisplacedProvided misplaced) {
         var holder = misplaced.holder().name().simpleName();
         var place = misplaced.method().isEmpty() ? "the constructor of " + holder : holder + "." + misplaced.method();
-        return Violation.of(
-                        Code.MISPLACED_ANNOTATION,
-                        misplaced.origin(),
+        return error(
+                        misplaced,
                         misplaced.parameter() + " is @Provided in " + place + ", which is not an actor's constructor")
                 .because("Casty injects dependencies only when it creates an actor")
-                .help(provisionHelp(misplaced, holder));
+                .help("take " + misplaced.parameter() + " in the constructor of " + provisionHelp(misplaced, holder));
     }
 
     private static String provisionHelp(MisplacedProvided misplaced, String holder) {
         if (misplaced.isActor()) {
-            return "take " + misplaced.parameter() + " in the constructor of " + holder
-                    + ", and store it in a final field";
+            return holder + ", and store it in a final field";
         }
         return misplaced.isBehavior()
-                ? "take " + misplaced.parameter() + " in the constructor of the actor, and pass it to " + holder
-                : "take " + misplaced.parameter()
-                        + " in the constructor of the actor and pass it on, or remove @Provided";
+                ? "the actor, and pass it to " + holder
+                : "the actor and pass it on, or remove @Provided";
+    }
+
+    private static Violation error(MisplacedAnnotation misplaced, String summary) {
+        return Violation.of(Code.MISPLACED_ANNOTATION, misplaced.origin(), summary);
     }
 }

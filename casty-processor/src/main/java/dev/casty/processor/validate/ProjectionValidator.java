@@ -41,11 +41,10 @@ public final class ProjectionValidator {
             return List.of();
         }
         var declaration = projection.declaration();
-        return List.of(Violation.of(
+        return List.of(Violation.about(
                         Code.UNUSED_PARTITIONS,
-                        declaration.origin(),
-                        declaration.label() + " runs as one partition, because it has several emitters and no"
-                                + " partition key")
+                        declaration,
+                        "runs as one partition, because it has several emitters and no" + " partition key")
                 .help(
                         "name the key that related events share, as in partitionBy = \"customer\",",
                         "or use partitionBy = Projection.EMITTER if the events of different actors are independent"));
@@ -82,11 +81,9 @@ public final class ProjectionValidator {
 
     private void checkClass(ProjectionModel projection, List<Violation> violations) {
         var declaration = projection.declaration();
-        BiConsumer<String, String> report = (reason, help) -> violations.add(Violation.of(
-                        Code.INVALID_PROJECTION,
-                        declaration.origin(),
-                        declaration.label() + " cannot be a projection: " + reason)
-                .help(help));
+        BiConsumer<String, String> report = (reason, help) -> violations.add(
+                Violation.about(Code.INVALID_PROJECTION, declaration, "cannot be a projection: " + reason)
+                        .help(help));
         var namesake = names.computeIfAbsent(projection.name(), any -> declaration.name());
         if (declaration.effectiveVisibility() == Visibility.PRIVATE
                 || !declaration.typeParameters().isEmpty()) {
@@ -159,16 +156,10 @@ public final class ProjectionValidator {
         var label = event.name().simpleName();
         var declaration = projection.declaration();
         if (!event.isVisible()) {
-            violations.add(Violation.of(
-                            Code.UNPROJECTED_EVENT,
-                            declaration.origin(),
-                            declaration.label() + " cannot access the event " + label)
+            violations.add(Violation.about(Code.UNPROJECTED_EVENT, declaration, "cannot access the event " + label)
                     .help("make " + label + " public, or move the projection to its package"));
         } else if (event.handlers().isEmpty() && !event.isIgnored()) {
-            violations.add(Violation.of(
-                            Code.UNPROJECTED_EVENT,
-                            declaration.origin(),
-                            declaration.label() + " has no handler for the event " + label)
+            violations.add(Violation.about(Code.UNPROJECTED_EVENT, declaration, "has no handler for the event " + label)
                     .help("add an @On method that takes " + label + " or Logged<" + label
                             + ">, or list it in @Ignores"));
         } else if (event.handlers().size() > 1) {

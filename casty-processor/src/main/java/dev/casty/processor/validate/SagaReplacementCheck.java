@@ -39,7 +39,7 @@ record SagaReplacementCheck(List<Step> steps) {
     private static Optional<Violation> invalid(Step step, String reason, String help) {
         return Optional.of(Violation.of(
                         Code.INVALID_STEP,
-                        step.body().method().origin(),
+                        step.origin(),
                         step.name() + " cannot be replaced by " + step.replacedBy() + ", " + reason)
                 .help(help));
     }

@@ -82,10 +82,7 @@ public final class SagaValidator {
     }
 
     private void invalidClass(String reason, String help) {
-        violations.add(Violation.of(
-                        Code.INVALID_SAGA,
-                        saga.declaration().origin(),
-                        saga.declaration().label() + " cannot be a saga: " + reason)
+        violations.add(Violation.about(Code.INVALID_SAGA, saga.declaration(), "cannot be a saga: " + reason)
                 .help(help));
     }
 
@@ -197,7 +194,7 @@ public final class SagaValidator {
                 .findFirst()
                 .map(later -> Violation.of(
                                 Code.MISSING_UNDO,
-                                step.body().method().origin(),
+                                step.origin(),
                                 step.name() + " has no undo method, but the saga can fail or be canceled at "
                                         + later.name())
                         .help(

@@ -207,8 +207,6 @@ public final class SagaWarnings {
 
     private Violation violation(String problem) {
         return Violation.of(
-                Code.HALF_DONE_SAGA,
-                step.body().method().origin(),
-                "the saga could end half done: " + step.name() + " " + problem);
+                Code.HALF_DONE_SAGA, step.origin(), "the saga could end half done: " + step.name() + " " + problem);
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.processor.validate;
 
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Declaration;
@@ -20,9 +21,8 @@ public final class SensitiveWarnings {
     }
 
     private static Stream<Violation> holders(ActorModel actor) {
-        return Stream.concat(
-                        Stream.of(actor.declaration()),
-                        actor.behaviors().stream().map(each -> each.declaration()))
+        return actor.allBehaviors()
+                .map(BehaviorModel::declaration)
                 .filter(each -> actor.types().marks().isSensitive(each.name()))
                 .map(SensitiveWarnings::holder);
     }
@@ -37,10 +37,7 @@ public final class SensitiveWarnings {
 
     private static Stream<Violation> encodedMembers(ActorModel actor) {
         return actor.types().marks().opaque().stream()
-                .map(each -> Violation.of(
-                                Code.UNERASABLE_VALUE,
-                                actor.declaration().origin(),
-                                each + " is sensitive, but an erasure can't remove it")
+                .map(each -> unerasable(each, actor)
                         .because("its class has a custom codec, whose output Casty can't take apart")
                         .help("annotate the whole class with @Sensitive, or make it a record without a codec"));
     }
@@ -48,13 +45,14 @@ public final class SensitiveWarnings {
     private static Stream<Violation> encodedEvents(ActorModel actor) {
         return actor.emits().events().stream()
                 .filter(each -> actor.types().marks().isSensitive(each.name()))
-                .map(each -> Violation.of(
-                                Code.UNERASABLE_VALUE,
-                                actor.declaration().origin(),
-                                "the event " + TypeNames.of(each.name())
-                                        + " is sensitive, but an erasure can't remove it")
+                .map(each -> unerasable("the event " + TypeNames.of(each.name()), actor)
                         .because("an erasure removes components, and an enum or a class with a custom codec has none")
                         .help("emit a record that has it as a component"));
+    }
+
+    private static Violation unerasable(String value, ActorModel actor) {
+        var summary = value + " is sensitive, but an erasure can't remove it";
+        return Violation.of(Code.UNERASABLE_VALUE, actor.declaration().origin(), summary);
     }
 
     private static Stream<Violation> arguments(ActorModel actor) {

@@ -35,6 +35,11 @@ public record Method(
         return accessible && resolved && !isStatic && typeParameters.isEmpty();
     }
 
+    /** Returns the method's name for diagnostics, as in {@code Cart.add}. */
+    public String label() {
+        return declaredIn.simpleName() + "." + name;
+    }
+
     /** Returns the parameters with this role, in order. */
     public List<Parameter> parameters(Parameter.Role role) {
         return parameters.stream().filter(each -> each.role() == role).toList();

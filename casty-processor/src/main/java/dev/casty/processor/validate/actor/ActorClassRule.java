@@ -39,20 +39,18 @@ public final class ActorClassRule implements Rule<ActorModel> {
 
     private static Violation notAClass(Declaration declared) {
         var kind = declared.kind().name().toLowerCase(Locale.ROOT);
-        return Violation.of(
-                        Code.NOT_A_CLASS,
-                        declared.origin(),
-                        declared.label() + " is an actor and must be a class, not " + article(kind))
+        return Violation.about(Code.NOT_A_CLASS, declared, "is an actor and must be a class, not " + article(kind))
                 .help("make it a final class, and keep its mutable state in fields");
     }
 
     private static Violation inner(Declaration declared) {
-        return Violation.of(
+        return Violation.about(
                         Code.INNER_ACTOR,
-                        declared.origin(),
-                        declared.label() + " is an inner class, but an actor must not depend on an enclosing instance")
+                        declared,
+                        "is an inner class, but an actor must not depend on an enclosing instance")
                 .help("make it static, and pass what it needs to its constructor:")
-                .withSnippet(indent(declared) + "static final class " + simpleName(declared));
+                .withSnippet(indent(declared) + "static final class "
+                        + declared.name().simpleName());
     }
 
     private static Violation generic(Declaration declared) {
@@ -67,10 +65,7 @@ public final class ActorClassRule implements Rule<ActorModel> {
     }
 
     private static Violation isAbstract(Declaration declared) {
-        return Violation.of(
-                        Code.ABSTRACT_ACTOR,
-                        declared.origin(),
-                        declared.label() + " is abstract, so it cannot be instantiated")
+        return Violation.about(Code.ABSTRACT_ACTOR, declared, "is abstract, so it cannot be instantiated")
                 .help(
                         "move @Actor to its concrete subclasses, which inherit its handlers and hooks;",
                         "or make it final instead of abstract");
@@ -86,16 +81,12 @@ public final class ActorClassRule implements Rule<ActorModel> {
                 .help(
                         own
                                 ? "remove private"
-                                : "remove private from the enclosing class, or move " + simpleName(declared)
-                                        + " to a file of its own");
+                                : "remove private from the enclosing class, or move "
+                                        + declared.name().simpleName() + " to a file of its own");
     }
 
     private static String article(String kind) {
         return ("aeiou".indexOf(kind.charAt(0)) < 0 ? "a " : "an ") + kind;
-    }
-
-    private static String simpleName(Declaration declared) {
-        return declared.name().simpleName();
     }
 
     private static String indent(Declaration declared) {

@@ -35,10 +35,8 @@ public final class BehaviorClassRule implements Rule<ActorModel> {
     }
 
     private static Violation hidden(Declaration declared, ActorModel actor) {
-        return Violation.of(
-                        Code.PRIVATE_BEHAVIOR,
-                        declared.origin(),
-                        declared.label() + " is a private behavior, so generated code cannot access it")
+        return Violation.about(
+                        Code.PRIVATE_BEHAVIOR, declared, "is a private behavior, so generated code cannot access it")
                 .because(actor.contextClass().simpleName() + " declares become("
                         + declared.name().simpleName() + ")")
                 .help("remove private");
@@ -54,11 +52,10 @@ public final class BehaviorClassRule implements Rule<ActorModel> {
     }
 
     private static Violation empty(Declaration declared, ActorModel actor) {
-        return Violation.of(
+        return Violation.about(
                         Code.EMPTY_BEHAVIOR,
-                        declared.origin(),
-                        declared.label() + " has no handlers, so " + actor.label()
-                                + " could not handle any message in this behavior")
+                        declared,
+                        "has no handlers, so " + actor.label() + " could not handle any message in this behavior")
                 .help("annotate the methods that handle messages with @On");
     }
 }

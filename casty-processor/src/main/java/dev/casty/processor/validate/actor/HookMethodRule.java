@@ -7,7 +7,6 @@ import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -29,11 +28,11 @@ public final class HookMethodRule implements Rule<ActorModel> {
     }
 
     private static Violation second(Hook.Kind kind, Conflict conflict) {
-        return Violation.of(
+        return Violation.about(
                         Code.TWO_HOOKS,
-                        conflict.second().origin(),
-                        MethodLabel.of(conflict.second()) + " is a second @" + kind.annotation()
-                                + " hook, in addition to " + MethodLabel.of(conflict.first()))
+                        conflict.second(),
+                        "is a second @" + kind.annotation() + " hook, in addition to "
+                                + conflict.first().label())
                 .help("keep the annotation on one of them, and call the other from there");
     }
 
@@ -63,7 +62,6 @@ public final class HookMethodRule implements Rule<ActorModel> {
     }
 
     private static Violation uncallable(Method method, String reason, String help) {
-        return Violation.of(Code.UNCALLABLE_HOOK, method.origin(), MethodLabel.of(method) + " " + reason)
-                .help(help);
+        return Violation.about(Code.UNCALLABLE_HOOK, method, reason).help(help);
     }
 }

@@ -8,7 +8,6 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +33,7 @@ public final class HookParameterRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.HOOK_PARAMETER,
                         parameter.origin(),
-                        MethodLabel.of(hook.method()) + " takes " + label + " " + parameter.name()
+                        hook.method().label() + " takes " + label + " " + parameter.name()
                                 + ", which is not available to @" + hook.kind().annotation() + " hooks")
                 .because("the supported parameters, each at most once and in any order, are "
                         + NameList.format(supported(hook.kind(), actor)))

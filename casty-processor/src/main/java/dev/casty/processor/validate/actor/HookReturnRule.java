@@ -6,7 +6,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
@@ -29,11 +28,10 @@ public final class HookReturnRule implements Rule<ActorModel> {
         var formatter = actor.formatter();
         var returned = formatter.label(hook.method().returnType());
         var expected = formatter.label(expected(hook));
-        var violation = Violation.of(
+        var violation = Violation.about(
                 Code.HOOK_RETURN,
-                hook.method().origin(),
-                MethodLabel.of(hook.method()) + " returns " + returned + ", but @"
-                        + hook.kind().annotation() + " hooks must return " + expected);
+                hook.method(),
+                "returns " + returned + ", but @" + hook.kind().annotation() + " hooks must return " + expected);
         return hook.kind() == Hook.Kind.ON_CHILD_FAILURE
                 ? violation.help("return dev.casty.Directive: RESTART, STOP or ESCALATE")
                 : violation.help("return void; the result is never used");

@@ -17,11 +17,7 @@ public final class NoHandlersRule implements Rule<ActorModel> {
     }
 
     private static Violation idle(ActorModel actor) {
-        var declaration = actor.declaration();
-        return Violation.of(
-                        Code.IDLE_ACTOR,
-                        declaration.origin(),
-                        declaration.label() + " has no @On method, so it accepts no messages")
+        return Violation.about(Code.IDLE_ACTOR, actor.declaration(), "has no @On method, so it accepts no messages")
                 .help("annotate the methods that handle messages with @On");
     }
 }

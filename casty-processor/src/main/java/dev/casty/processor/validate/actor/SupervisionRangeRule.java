@@ -34,19 +34,15 @@ public final class SupervisionRangeRule implements Rule<ActorModel> {
                 && max.duration().compareTo(initial.duration()) < 0) {
             violations.add(max(supervised.max(), initial, max));
         }
-        if (!(supervised.multiplier().value() >= 1)
-                || supervised.multiplier().value().isInfinite()) {
+        double multiplier = supervised.multiplier().value();
+        if (!(multiplier >= 1) || Double.isInfinite(multiplier)) {
             violations.add(outOfRange(
-                            supervised.multiplier(),
-                            "multiplier must be finite and at least 1, but is "
-                                    + supervised.multiplier().value())
+                            supervised.multiplier(), "multiplier must be finite and at least 1, but is " + multiplier)
                     .help("use 2.0 to double the delay after each restart, or 1 for a constant delay"));
         }
-        if (!(supervised.jitter().value() >= 0 && supervised.jitter().value() <= 1)) {
-            violations.add(outOfRange(
-                            supervised.jitter(),
-                            "jitter must be between 0 and 1, but is "
-                                    + supervised.jitter().value())
+        double jitter = supervised.jitter().value();
+        if (!(jitter >= 0 && jitter <= 1)) {
+            violations.add(outOfRange(supervised.jitter(), "jitter must be between 0 and 1, but is " + jitter)
                     .help("set the fraction of each delay that is random, such as 0.2, or 0 for none"));
         }
         return violations.build();

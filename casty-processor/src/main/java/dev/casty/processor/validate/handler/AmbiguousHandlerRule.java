@@ -11,7 +11,6 @@ import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.MethodStub;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
@@ -53,18 +52,17 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
     private static Violation ambiguous(List<Handler> handlers, List<Message> messages, Declaration holder) {
         var formatter = new TypeFormatter(holder.name());
         var names = messages.stream().map(each -> formatter.label(each.name())).toList();
-        var first = messages.get(0);
+        var methods = handlers.stream().map(each -> each.method().label()).toList();
         return Violation.of(
                         Code.AMBIGUOUS_HANDLERS,
                         handlers.get(handlers.size() - 1).method().origin(),
                         NameList.format(names) + " matches "
-                                + NameList.format(
-                                        handlers.stream().map(MethodLabel::of).toList())
+                                + NameList.format(methods)
                                 + ", and none of them is the most specific")
                 .because(handlers.stream()
-                        .map(each -> MethodLabel.of(each) + " takes " + formatter.label(each.messageType()))
+                        .map(each -> each.method().label() + " takes " + formatter.label(each.messageType()))
                         .toList())
                 .help("add a handler for " + names.get(0) + " itself:")
-                .withSnippet(MethodStub.handler(holder, first));
+                .withSnippet(MethodStub.handler(holder, messages.get(0)));
     }
 }

@@ -15,7 +15,6 @@ import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +40,10 @@ public final class CallRule implements Rule<ActorModel> {
         } else if (!method.callable()
                 || !handler.hasCallAndResult()
                 || !method.returnType().equals(TypeName.VOID)) {
-            return Optional.of(Violation.of(
+            return Optional.of(Violation.about(
                             Code.INVALID_RESULT_HANDLER,
-                            method.origin(),
-                            MethodLabel.of(method) + " must be void, and take the message of a call and its Result")
+                            method,
+                            "must be void, and take the message of a call and its Result")
                     .because(
                             "an @OnResult method may also take the context, and must not be private, static or generic")
                     .help("declare it as void " + method.name() + "(SomeMessage call, Result<SomeReply> result)"));
@@ -127,8 +126,8 @@ public final class CallRule implements Rule<ActorModel> {
                 .map(first -> Violation.of(
                                 Code.TWO_RESULT_HANDLERS,
                                 handler.method().origin(),
-                                MethodLabel.of(first.method()) + " and " + MethodLabel.of(handler.method())
-                                        + " both take the result of " + message.label())
+                                first.method().label() + " and "
+                                        + handler.method().label() + " both take the result of " + message.label())
                         .help("merge them; the message of the call tells which step it belongs to"));
     }
 

@@ -8,7 +8,6 @@ import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.stream.Stream;
@@ -35,11 +34,10 @@ public final class DuplicateHandlerRule implements Rule<ActorModel> {
     }
 
     private static Violation twice(Conflict conflict, String message) {
-        return Violation.of(
+        return Violation.about(
                         Code.TWO_HANDLERS,
-                        conflict.second().origin(),
-                        MethodLabel.of(conflict.second()) + " takes " + message + ", which "
-                                + MethodLabel.of(conflict.first()) + " already handles")
+                        conflict.second(),
+                        "takes " + message + ", which " + conflict.first().label() + " already handles")
                 .help("keep only one of " + conflict.first().name() + " and "
                         + conflict.second().name() + "; to run both, remove @On from one and call it from the other");
     }

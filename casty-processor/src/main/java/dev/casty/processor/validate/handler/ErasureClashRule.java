@@ -13,7 +13,6 @@ import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Conflict;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.stream.Stream;
@@ -79,8 +78,8 @@ public final class ErasureClashRule implements Rule<ActorModel> {
                         conflict.second().origin(),
                         otherType + " and " + type + " are both " + message + " at run time")
                 .because(
-                        MethodLabel.of(one.handler()) + " takes " + type,
-                        MethodLabel.of(other.handler()) + " takes " + otherType)
+                        one.handler().method().label() + " takes " + type,
+                        other.handler().method().label() + " takes " + otherType)
                 .help(
                         isEmitted(other.type())
                                 ? "give each handler a class as its event type, such that no event matches two of them"

@@ -11,7 +11,6 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
@@ -45,7 +44,7 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.NOT_IN_PROTOCOL,
                         parameter.origin(),
-                        MethodLabel.of(handler) + " takes " + type + ", which is not a message of " + actor.label())
+                        handler.method().label() + " takes " + type + ", which is not a message of " + actor.label())
                 .because(ClosedProtocolNote.of(actor) + ": " + NameList.format(messages))
                 .help(help(actor, parameter, formatter));
     }

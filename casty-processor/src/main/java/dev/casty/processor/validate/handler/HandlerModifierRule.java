@@ -6,7 +6,6 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
 
@@ -32,38 +31,27 @@ public final class HandlerModifierRule implements Rule<ActorModel> {
     }
 
     private static Violation inaccessible(Method method, ActorModel actor) {
-        var label = MethodLabel.of(method);
         if (method.visibility() == Visibility.PRIVATE) {
-            return Violation.of(
-                            Code.PRIVATE_HANDLER,
-                            method.origin(),
-                            label + " is private, so generated code cannot call it")
+            return Violation.about(Code.PRIVATE_HANDLER, method, "is private, so generated code cannot call it")
                     .help("remove private; callers only have a "
                             + actor.refClass().simpleName() + ", so they still cannot call it");
         }
-        return Violation.of(
+        return Violation.about(
                         Code.PRIVATE_HANDLER,
-                        method.origin(),
-                        label + " cannot be called from the package "
-                                + actor.name().packageName())
+                        method,
+                        "cannot be called from the package " + actor.name().packageName())
                 .because("the calling code is generated in the package of " + actor.label())
                 .help("make the handler public");
     }
 
     private static Violation isStatic(Method method) {
-        return Violation.of(
-                        Code.STATIC_HANDLER,
-                        method.origin(),
-                        MethodLabel.of(method) + " is static, but a handler must be an instance method")
+        return Violation.about(Code.STATIC_HANDLER, method, "is static, but a handler must be an instance method")
                 .help("remove static");
     }
 
     private static Violation generic(Method method) {
         var parameters = "<" + String.join(", ", method.typeParameters()) + ">";
-        return Violation.of(
-                        Code.GENERIC_HANDLER,
-                        method.origin(),
-                        MethodLabel.of(method) + " is generic, but a handler must not have type parameters")
+        return Violation.about(Code.GENERIC_HANDLER, method, "is generic, but a handler must not have type parameters")
                 .help("remove " + parameters + " and use concrete types");
     }
 }

@@ -8,7 +8,6 @@ import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,11 +19,9 @@ import java.util.stream.Stream;
 public final class HandlerParameterRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allHandlers().flatMap(handler -> check(handler, actor));
-    }
-
-    private static Stream<Violation> check(Handler handler, ActorModel actor) {
-        return Stream.concat(messages(handler, actor), ContextParameterCheck.check(handler.method(), actor));
+        return actor.allHandlers()
+                .flatMap(handler ->
+                        Stream.concat(messages(handler, actor), ContextParameterCheck.check(handler.method(), actor)));
     }
 
     private static Stream<Violation> messages(Handler handler, ActorModel actor) {
@@ -47,8 +44,7 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
     }
 
     private static Violation none(Handler handler, ActorModel actor) {
-        var violation = Violation.of(
-                Code.NO_MESSAGE, handler.method().origin(), MethodLabel.of(handler) + " has no message parameter");
+        var violation = Violation.about(Code.NO_MESSAGE, handler.method(), "has no message parameter");
         var first = actor.protocol().messages().stream().findFirst();
         var example = first.map(each -> new TypeFormatter(handler.method().declaredIn()).code(each.type()))
                 .orElse("SomeMessage");
@@ -73,7 +69,7 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.SEVERAL_MESSAGES,
                         extra.origin(),
-                        MethodLabel.of(handler) + " takes " + formatter.label(extra.type()) + " " + extra.name()
+                        handler.method().label() + " takes " + formatter.label(extra.type()) + " " + extra.name()
                                 + " in addition to its message, but Casty has no value to pass for it")
                 .because("a handler takes one message, and optionally " + context + " and a ReplyTo<R>")
                 .help("make " + extra.name() + " part of the message, or a field of " + actor.label()

@@ -11,9 +11,9 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,23 +46,19 @@ public final class HandlerReplyRule implements Rule<ActorModel> {
 
     private static Violation twice(Handler handler) {
         var replyTo = repliesTo(handler).get(0);
-        return Violation.of(
-                        Code.REPLY_AND_REPLY_TO,
-                        handler.method().origin(),
-                        MethodLabel.of(handler) + " returns a reply and also takes a ReplyTo")
+        return Violation.about(Code.REPLY_AND_REPLY_TO, handler.method(), "returns a reply and also takes a ReplyTo")
                 .because("an ask has only one reply: either the return value, or the value sent to " + replyTo.name())
                 .help("return void, or remove " + replyTo.name());
     }
 
     private static Violation untyped(Handler handler, Carrier carrier, TypeFormatter formatter) {
-        var raw = carrier.type() instanceof ParameterizedTypeName generic ? generic.rawType() : carrier.type();
+        var raw = formatter.label(TypeNames.erased(carrier.type()));
         return Violation.of(
                         Code.UNTYPED_REPLY,
                         carrier.origin(),
-                        MethodLabel.of(handler) + " does not specify its reply type: "
+                        handler.method().label() + " does not specify its reply type: "
                                 + formatter.label(carrier.type()))
-                .help("add a type argument, such as " + formatter.label(raw) + "<String>, or " + formatter.label(raw)
-                        + "<Void> for an acknowledgement");
+                .help("add a type argument, such as " + raw + "<String>, or " + raw + "<Void> for an acknowledgement");
     }
 
     private static Stream<Carrier> carriers(Handler handler) {

@@ -3,7 +3,6 @@ package dev.casty.processor.validate.handler;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.stream.Stream;
@@ -15,14 +14,10 @@ public final class ProtocolMemberRule implements Rule<ActorModel> {
         var formatter = actor.formatter();
         return actor.protocol().members().stream()
                 .filter(member -> !isMessage(member))
-                .map(member -> violation(member, formatter));
+                .map(member -> InvalidMessageError.of(member.kind(), formatter.label(member.type()), member.origin()));
     }
 
     static boolean isMessage(Member member) {
         return member.kind().isMessage() && member.kind() != MessageKind.INTERFACE;
-    }
-
-    private static Violation violation(Member member, TypeFormatter formatter) {
-        return InvalidMessageError.of(member.kind(), formatter.label(member.type()), member.origin());
     }
 }

@@ -12,11 +12,8 @@ import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,15 +24,13 @@ import java.util.stream.Stream;
 public final class ReplyTypeRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        var wrong = new LinkedHashMap<Handler, List<Message>>();
+        var wrong = new LinkedHashMap<Handler, Message>();
         actor.allCases()
                 .filter(each -> isComparable(each, actor))
                 .forEach(each -> each.handled().stream()
                         .filter(handled -> handled.replyMatch() == ReplyMatch.MISMATCH)
-                        .forEach(handled -> wrong.computeIfAbsent(handled.handler(), key -> new ArrayList<>())
-                                .add(each.message())));
-        return wrong.entrySet().stream()
-                .map(each -> differs(each.getKey(), each.getValue().get(0), actor));
+                        .forEach(handled -> wrong.putIfAbsent(handled.handler(), each.message())));
+        return wrong.entrySet().stream().map(each -> differs(each.getKey(), each.getValue(), actor));
     }
 
     private static boolean isComparable(Case each, ActorModel actor) {
@@ -62,11 +57,11 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
         var formatter = actor.formatter();
         var name = formatter.label(message.name());
         var reply = formatter.label(message.reply().box());
-        var violation = Violation.of(
+        var violation = Violation.about(
                         Code.REPLY_DIFFERS_FROM_REQUEST,
-                        handler.method().origin(),
-                        MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name
-                                + ", which is a Request<" + reply + ">")
+                        handler.method(),
+                        "replies " + replyLabel(handler, formatter) + " to " + name + ", which is a Request<" + reply
+                                + ">")
                 .help(suggestion(handler.reply(), message.reply(), reply) + ", or let " + name + " implement Request<"
                         + formatter.label(handler.reply().type().box()) + ">");
         return handler.reply() instanceof Reply.Acknowledgement
@@ -89,13 +84,13 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
         var formatter = actor.formatter();
         var name = formatter.label(message.name());
         var expected = replyLabel(message.reply(), formatter);
-        var violation = Violation.of(
+        var violation = Violation.about(
                 Code.REPLY_TYPES_DIFFER,
-                handler.method().origin(),
-                MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name
-                        + ", but elsewhere " + actor.label() + " replies " + expected);
+                handler.method(),
+                "replies " + replyLabel(handler, formatter) + " to " + name + ", but elsewhere " + actor.label()
+                        + " replies " + expected);
         return definingHandler(message, actor)
-                .map(first -> violation.because(MethodLabel.of(first) + " replies " + replyLabel(first, formatter)))
+                .map(first -> violation.because(first.method().label() + " replies " + replyLabel(first, formatter)))
                 .orElse(violation)
                 .help(
                         "reply " + expected + " here too, because callers do not know the actor's current behavior;",

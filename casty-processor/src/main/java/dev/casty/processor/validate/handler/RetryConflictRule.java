@@ -4,7 +4,6 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.RetriedMessage;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,8 +32,8 @@ public final class RetryConflictRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.RETRY_CONFLICT,
                         second.retry().origin(),
-                        MethodLabel.of(first.handler()) + " and " + MethodLabel.of(second.handler())
-                                + " declare different @Retry values for " + message)
+                        first.handler().method().label() + " and "
+                                + second.handler().method().label() + " declare different @Retry values for " + message)
                 .because("an actor has one retry policy per message type, which applies in all of its behaviors")
                 .help("remove one of the annotations, or give both the same values");
     }

@@ -27,7 +27,7 @@ public final class ContextParameterCheck {
         var violation = Violation.of(
                 Code.FOREIGN_CONTEXT,
                 parameter.origin(),
-                MethodLabel.of(method) + " takes " + label(actor, parameter) + ", the context of another actor");
+                method.label() + " takes " + label(actor, parameter) + ", the context of another actor");
         return method.inherited() // the context may be correct for another actor that inherits the method
                 ? violation
                         .because(actor.label() + ", whose context is " + own + ", inherits it")
@@ -41,7 +41,7 @@ public final class ContextParameterCheck {
         return Violation.of(
                         Code.FOREIGN_CONTEXT,
                         parameter.origin(),
-                        MethodLabel.of(method) + " takes " + label(actor, parameter) + " a second time")
+                        method.label() + " takes " + label(actor, parameter) + " a second time")
                 .help("remove " + parameter.name());
     }
 

@@ -19,9 +19,7 @@ public final class MethodStub {
         var formatter = new TypeFormatter(holder.name());
         var signature = formatter.code(message.reply()) + " "
                 + name(message.name().simpleName()) + "(" + formatter.code(message.type()) + " msg)";
-        return message.reply().equals(TypeName.VOID)
-                ? of(holder, "@On", signature)
-                : returning(holder, "@On", signature);
+        return message.reply().equals(TypeName.VOID) ? of(holder, "@On", signature) : returning(holder, signature);
     }
 
     /** Returns an empty {@code void} method with this signature. */
@@ -36,10 +34,10 @@ public final class MethodStub {
         return SourceVersion.isKeyword(name) ? "on" + message : name;
     }
 
-    private static List<String> returning(Declaration holder, String annotation, String signature) {
+    private static List<String> returning(Declaration holder, String signature) {
         var indent = indent(holder);
         return List.of(
-                indent + annotation,
+                indent + "@On",
                 indent + signature + " {",
                 indent + INDENT + "throw new UnsupportedOperationException(\"not implemented\");",
                 indent + "}");

@@ -18,7 +18,7 @@ public final class DurableFieldRule implements DurableRule {
     @Override
     public Stream<Violation> check(ActorModel actor, Durable durable) {
         var rules = new PersistedFieldCheck(actor);
-        var provided = new ProvidedFieldCheck(actor);
+        var provided = new ProvidedFieldCheck(actor, durable.fieldNames());
         return durable.persisted().stream()
                 .flatMap(field -> (field.isHidden() ? Optional.of(isHidden(field)) : provided.check(field))
                                 .or(() -> rules.check(field, false))

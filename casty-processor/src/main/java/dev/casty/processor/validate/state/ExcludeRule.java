@@ -3,7 +3,6 @@ package dev.casty.processor.validate.state;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Exclude;
-import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DidYouMean;
 import dev.casty.processor.report.NameList;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 public final class ExcludeRule implements DurableRule {
     @Override
     public Stream<Violation> check(ActorModel actor, Durable durable) {
-        var names = durable.fields().stream().map(Field::name).toList();
+        var names = durable.fieldNames();
         return durable.excludes().stream()
                 .filter(each -> !names.contains(each.name()))
                 .map(each -> unknown(each, names, actor));

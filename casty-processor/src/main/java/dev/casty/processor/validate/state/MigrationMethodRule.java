@@ -9,7 +9,6 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -108,7 +107,7 @@ public final class MigrationMethodRule implements DurableRule {
         var first = durable.migration(from).orElseThrow();
         if (!first.equals(migration)) {
             return Optional.of(
-                    violation(migration, "and " + MethodLabel.of(first.method()) + " both migrate from version " + from)
+                    violation(migration, "and " + first.method().label() + " both migrate from version " + from)
                             .help("merge them into one method, or give one of them the next version"));
         }
         int next = from + 1;
@@ -129,9 +128,6 @@ public final class MigrationMethodRule implements DurableRule {
     }
 
     static Violation violation(Migration migration, String problem) {
-        return Violation.of(
-                Code.INVALID_MIGRATION,
-                migration.method().origin(),
-                MethodLabel.of(migration.method()) + " " + problem);
+        return Violation.about(Code.INVALID_MIGRATION, migration.method(), problem);
     }
 }

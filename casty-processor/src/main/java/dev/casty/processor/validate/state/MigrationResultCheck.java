@@ -8,7 +8,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,7 +72,7 @@ record MigrationResultCheck(ActorModel actor, Durable durable) {
                 var input = typeOf(field, later.inputs(actor.types()).stream());
                 if (input.isPresent()
                         || typeOf(field, later.outputs(actor.types()).stream()).isPresent()) {
-                    return input.map(type -> new Reader(MethodLabel.of(later.method()), type));
+                    return input.map(type -> new Reader(later.method().label(), type));
                 }
             }
         }

@@ -2,7 +2,6 @@ package dev.casty.processor.validate.state;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeNames;
@@ -18,22 +17,13 @@ import java.util.Optional;
  * node. A field counts if it has the type of a {@code @Provided} parameter and, for JDK value and container types, also
  * its name.
  */
-final class ProvidedFieldCheck {
-    private final List<ProvidedParameter> provisions;
-    private final List<String> fieldNames;
-
-    ProvidedFieldCheck(ActorModel actor) {
-        provisions = actor.providedParameters().toList();
-        fieldNames = actor.durability() instanceof Durable durable
-                ? durable.fields().stream().map(Field::name).toList()
-                : List.of();
-    }
+record ProvidedFieldCheck(ActorModel actor, List<String> fieldNames) {
 
     /** Returns the error for a persisted field, if any. */
     Optional<Violation> check(Field field) {
         return field.isDeclaredState()
                 ? Optional.empty()
-                : provisions.stream()
+                : actor.providedParameters()
                         .filter(each -> holds(field, each))
                         .map(each -> each.parameter().name())
                         .min(Comparator.comparing((String each) -> !each.equals(field.name()))

@@ -7,7 +7,6 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.type.SerializationProblem;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +37,7 @@ public final class StateMethodRule implements DurableRule {
         }
 
         private Stream<Violation> uncallable(Method method, String annotation) {
-            var label = MethodLabel.of(method) + ", the " + annotation + " method, ";
+            var label = method.label() + ", the " + annotation + " method, ";
             return Stream.of(
                             method.accessible()
                                     ? ""
@@ -63,21 +62,17 @@ public final class StateMethodRule implements DurableRule {
         private Optional<Violation> match(Method save, Method load) {
             var type = save.returnType();
             if (type.equals(TypeName.VOID) || !save.parameters().isEmpty()) {
-                return Optional.of(violation(
-                        save, MethodLabel.of(save) + " must have no parameters and return the state to persist"));
+                return Optional.of(
+                        violation(save, save.label() + " must have no parameters and return the state to persist"));
             }
             if (load.parameters().size() != 1
                     || !load.parameters().get(0).type().equals(type)) {
                 return Optional.of(violation(
                         load,
-                        MethodLabel.of(load) + " must take only "
-                                + actor.formatter().label(type) + ", which " + MethodLabel.of(save) + " returns"));
+                        load.label() + " must take only " + actor.formatter().label(type) + ", which " + save.label()
+                                + " returns"));
             }
-            return unencodable(save);
-        }
-
-        private Optional<Violation> unencodable(Method save) {
-            var problems = actor.serializability().problems(save.name() + "()", save.returnType());
+            var problems = actor.serializability().problems(save.name() + "()", type);
             return problems.isEmpty() ? Optional.empty() : Optional.of(unencodable(save, problems));
         }
 
@@ -86,7 +81,7 @@ public final class StateMethodRule implements DurableRule {
             return Violation.of(
                             Code.UNENCODABLE_STATE,
                             save.origin(),
-                            "the result of " + MethodLabel.of(save) + " cannot be persisted: " + first.reason())
+                            "the result of " + save.label() + " cannot be persisted: " + first.reason())
                     .because(problems.stream().map(SerializationProblem::path).toList())
                     .help(first.help());
         }

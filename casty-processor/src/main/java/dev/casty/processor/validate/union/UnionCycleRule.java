@@ -21,12 +21,10 @@ import java.util.stream.Stream;
 final class UnionCycleRule implements Rule<UnionModel> {
     @Override
     public Stream<Violation> check(UnionModel union) {
+        var name = union.declaration().name();
         return union.members().stream()
-                .flatMap(member -> cycles(
-                                member,
-                                union.declaration().name(),
-                                List.of(union.declaration().name()))
-                        .filter(cycle -> isFirst(union.declaration().name(), cycle))
+                .flatMap(member -> cycles(member, name, List.of(name))
+                        .filter(cycle -> isFirst(name, cycle))
                         .map(cycle -> circular(member, union, cycle)));
     }
 

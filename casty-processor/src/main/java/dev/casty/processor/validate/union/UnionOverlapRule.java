@@ -11,7 +11,6 @@ import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.rule.MethodLabel;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,7 @@ final class UnionOverlapRule implements Rule<UnionModel> {
     private static Stream<String> handlers(ActorModel actor, Set<ClassName> overlapping, TypeFormatter formatter) {
         return actor.base().handlers().stream()
                 .filter(handler -> handler.acceptedMessages().stream().anyMatch(overlapping::contains))
-                .map(handler -> MethodLabel.of(handler) + " takes " + formatter.label(handler.messageType()));
+                .map(handler -> handler.method().label() + " takes " + formatter.label(handler.messageType()));
     }
 
     private static String name(Member member, TypeFormatter formatter) {

@@ -30,8 +30,6 @@ final class UnionTypeRule implements Rule<UnionModel> {
     }
 
     private static Violation wrong(UnionModel union, String reason, String help) {
-        var declared = union.declaration();
-        return Violation.of(Code.UNION_KIND, declared.origin(), declared.label() + " " + reason)
-                .help(help);
+        return Violation.about(Code.UNION_KIND, union.declaration(), reason).help(help);
     }
 }
