@@ -222,12 +222,7 @@ final class SchemaGate {
             return List.of();
         }
         if (!rule.isRecorded()) {
-            addRemark(
-                    Kind.NOTE,
-                    file.name()
-                            + " does not list all projections, so renaming them would go unnoticed. Compile once with"
-                            + " -A"
-                            + UPDATE + "=true");
+            noteUnlisted(file.name(), "projections", "renaming them");
         }
         return rule.omissions();
     }
@@ -286,12 +281,9 @@ final class SchemaGate {
     }
 
     private void report(UnnoticedChangeRule rule, SchemaFile file) {
-        rule.warnings().forEach(this::warn);
+        rule.changedView().ifPresent(this::warn);
         if (!isUpdating && rule.unrecordedView().isPresent()) {
-            addRemark(
-                    Kind.NOTE,
-                    file.name() + " does not list all views, so changing their methods would go unnoticed. Compile once"
-                            + " with -A" + UPDATE + "=true");
+            noteUnlisted(file.name(), "views", "changing their methods");
         }
     }
 
@@ -315,23 +307,14 @@ final class SchemaGate {
             return List.of();
         }
         if (findings.omissions().isEmpty()) {
-            var advice = " would go unnoticed. Compile once with -A" + UPDATE + "=true";
             if (!new NullMarks(evolution).unrecorded().isEmpty()) {
-                addRemark(
-                        Kind.NOTE,
-                        evolution.file() + " does not list all nullable Kotlin properties, so making them non-null"
-                                + advice);
+                noteUnlisted(evolution.file(), "nullable Kotlin properties", "making them non-null");
             }
             if (!evolution
                     .current()
                     .missingIn(NullMarks.unmarked(evolution.recorded()))
                     .isEmpty()) {
-                addRemark(
-                        Kind.NOTE,
-                        evolution.file()
-                                + " does not list all keys, routes, undo methods, messages and replies, so changing"
-                                + " them"
-                                + advice);
+                noteUnlisted(evolution.file(), "keys, routes, undo methods, messages and replies", "changing them");
             }
         }
         return findings.omissions();
@@ -347,6 +330,11 @@ final class SchemaGate {
 
     private void warn(Violation violation) {
         addRemark(Kind.WARNING, DiagnosticFormatter.of(violation));
+    }
+
+    private void noteUnlisted(String file, String parts, String change) {
+        var risk = file + " does not list all " + parts + ", so " + change + " would go unnoticed";
+        addRemark(Kind.NOTE, risk + ". Compile once with -A" + UPDATE + "=true");
     }
 
     private void addRemark(Kind kind, String text) {

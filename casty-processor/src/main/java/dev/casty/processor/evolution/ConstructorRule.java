@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record ConstructorRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
-        var known = constructors(evolution.recorded().parts(evolution.subject(), Verb.NEEDS));
+        var known = constructors(evolution.recordedParts(Verb.NEEDS));
         var now = constructors(evolution.current().parts(evolution.subject(), Verb.NEEDS));
         var unmatched = known.stream().filter(each -> each.best(now).isEmpty()).toList();
         if (!unmatched.isEmpty()) {

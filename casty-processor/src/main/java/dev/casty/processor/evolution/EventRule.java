@@ -11,15 +11,14 @@ import java.util.stream.Stream;
 /** Checks that the events that journals keep for readers can still be read. */
 record EventRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
-        return evolution.recorded().parts(evolution.subject(), Verb.EMITS).stream()
-                .flatMap(this::check);
+        return evolution.recordedParts(Verb.EMITS).stream().flatMap(this::check);
     }
 
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
         var label = SchemaType.labelOf(known.name());
         var name = evolution.currentName(known, evolution.actor().emits().events());
-        var current = evolution.current().part(subject, Verb.EMITS, name);
+        var current = evolution.currentPart(Verb.EMITS, name);
         if (current.isEmpty()) {
             return Stream.of(RemovalError.of(
                     evolution,

@@ -34,6 +34,16 @@ public record Evolution(
         return ActorFacts.subject(actor);
     }
 
+    /** Returns the actor's lines with this verb in the schema file. */
+    List<Fact> recordedParts(Verb verb) {
+        return recorded.parts(subject(), verb);
+    }
+
+    /** Returns the lines that describe this part of the actor in the current code. */
+    List<Fact> currentPart(Verb verb, String name) {
+        return current.part(subject(), verb, name);
+    }
+
     /** Returns a comparison of other facts for the same actor. */
     Evolution with(Schema otherKnown, Schema otherNow, String otherFile) {
         return new Evolution(actor, otherKnown, otherNow, isClustered, declarations, otherFile);

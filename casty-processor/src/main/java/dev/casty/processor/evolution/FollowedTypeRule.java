@@ -14,18 +14,7 @@ import java.util.stream.Stream;
  * Checks that a follower still takes {@code Emitted} for each event type that it took before. {@link MessageRule}
  * covers a single type that has at most been renamed.
  */
-final class FollowedTypeRule {
-    private final Evolution evolution;
-    private final TypeComparison types;
-    private final List<FollowedType> followed;
-
-    FollowedTypeRule(Evolution evolution, TypeComparison types) {
-        this.evolution = evolution;
-        this.types = types;
-        followed = evolution.actor().protocol().messages().stream()
-                .flatMap(each -> each.followed().stream())
-                .toList();
-    }
+record FollowedTypeRule(Evolution evolution, TypeComparison types) {
 
     /** Returns whether a line is about an {@code Emitted} whose single event type is now one of several, or replaced. */
     static boolean covers(Evolution evolution, Fact takes) {
@@ -44,18 +33,22 @@ final class FollowedTypeRule {
     }
 
     Stream<Violation> check() {
-        var subject = evolution.subject();
         return Stream.concat(
-                evolution.recorded().parts(subject, Verb.FOLLOWS).stream()
-                        .flatMap(each -> check(each, each.type(), named(each))),
-                evolution.recorded().parts(subject, Verb.TAKES).stream()
+                evolution.recordedParts(Verb.FOLLOWS).stream().flatMap(each -> check(each, each.type(), named(each))),
+                evolution.recordedParts(Verb.TAKES).stream()
                         .filter(each -> covers(evolution, each))
                         .flatMap(this::checkSingle));
     }
 
+    private List<FollowedType> followed() {
+        return evolution.actor().protocol().messages().stream()
+                .flatMap(each -> each.followed().stream())
+                .toList();
+    }
+
     private Optional<FollowedType> named(Fact line) {
-        var name = evolution.currentName(line, followed);
-        return followed.stream()
+        var name = evolution.currentName(line, followed());
+        return followed().stream()
                 .filter(each -> Fact.escaped(each.stableName()).equals(name))
                 .findFirst();
     }
@@ -63,7 +56,7 @@ final class FollowedTypeRule {
     /** A single type is stored without a name, so the line has only its class. */
     private Stream<Violation> checkSingle(Fact line) {
         var written = SchemaType.parse(line.type()).arguments().getFirst();
-        var reader = followed.stream()
+        var reader = followed().stream()
                 .filter(each -> each.name().reflectionName().equals(written.text())
                         || each.name().simpleName().equals(written.text())
                         || each.stableName().equals(written.text())
@@ -89,11 +82,10 @@ final class FollowedTypeRule {
     }
 
     private Stream<String> currentType(FollowedType type) {
-        var subject = evolution.subject();
-        return followed.size() > 1
-                ? evolution.current().part(subject, Verb.FOLLOWS, Fact.escaped(type.stableName())).stream()
+        return followed().size() > 1
+                ? evolution.currentPart(Verb.FOLLOWS, Fact.escaped(type.stableName())).stream()
                         .map(Fact::type)
-                : evolution.current().part(subject, Verb.TAKES, FollowedType.EMITTED.reflectionName()).stream()
+                : evolution.currentPart(Verb.TAKES, FollowedType.EMITTED.reflectionName()).stream()
                         .map(each -> SchemaType.parse(each.type())
                                 .arguments()
                                 .getFirst()

@@ -16,16 +16,14 @@ import java.util.stream.Stream;
 record MessageRule(Evolution evolution, TypeComparison types) {
 
     Stream<Violation> check() {
-        var subject = evolution.subject();
-        return evolution.recorded().parts(subject, Verb.TAKES).stream()
+        return evolution.recordedParts(Verb.TAKES).stream()
                 .filter(each -> !FollowedTypeRule.covers(evolution, each))
                 .flatMap(this::check);
     }
 
     private Stream<Violation> check(Fact known) {
-        var subject = evolution.subject();
         var name = evolution.currentName(known, evolution.actor().protocol().messages());
-        var accepted = evolution.current().part(subject, Verb.TAKES, name);
+        var accepted = evolution.currentPart(Verb.TAKES, name);
         if (accepted.isEmpty()) {
             return Stream.of(removed(known));
         }
@@ -35,19 +33,15 @@ record MessageRule(Evolution evolution, TypeComparison types) {
     }
 
     private Violation removed(Fact known) {
-        var subject = evolution.subject();
-        var added = evolution.added(subject, subject, Verb.TAKES);
-        return RemovalError.of(
+        return RemovalError.ofActorPart(
                 evolution,
                 known,
-                added,
-                added.size() == 1 ? evolution.origin(added.get(0).type()) : evolution.origin(),
                 evolution.label() + " no longer accepts " + label(known)
                         + ", but journals or older nodes may still deliver it");
     }
 
     private Stream<Violation> reply(Fact message, String currentName) {
-        var now = evolution.current().part(evolution.subject(), Verb.ANSWERS, currentName);
+        var now = evolution.currentPart(Verb.ANSWERS, currentName);
         return evolution.recorded().part(evolution.subject(), Verb.ANSWERS, message.name()).stream()
                 .flatMap(before -> now.stream().flatMap(each -> reply(message, before, each)));
     }

@@ -29,6 +29,13 @@ final class RemovalError {
                 : of(evolution, removed, added, origin, fact);
     }
 
+    /** Describes a removed message or behavior, at the class that replaces it if only one was added. */
+    static Violation ofActorPart(Evolution evolution, Fact removed, String fact) {
+        var added = evolution.added(evolution.subject(), evolution.subject(), removed.verb());
+        var origin = added.size() == 1 ? evolution.origin(added.get(0).type()) : evolution.origin();
+        return of(evolution, removed, added, origin, fact);
+    }
+
     static Violation of(
             Evolution evolution, Fact removed, List<Fact> added, Origin origin, String fact, String... reasons) {
         return of(evolution, removed, renameAdvice(removed, added), origin, fact, reasons);

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  */
 record ResultHandlerRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
-        return evolution.recorded().parts(evolution.subject(), Verb.CALLS).stream()
-                .flatMap(this::check);
+        return evolution.recordedParts(Verb.CALLS).stream().flatMap(this::check);
     }
 
     private Stream<Violation> check(Fact call) {

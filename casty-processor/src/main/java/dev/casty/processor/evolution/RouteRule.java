@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Checks that each event still reaches the same instance of each follower, and that the followers exist. */
 record RouteRule(Evolution evolution) {
     Stream<Violation> check() {
-        var known = evolution.recorded().parts(evolution.subject(), Verb.ROUTES);
+        var known = evolution.recordedParts(Verb.ROUTES);
         var byFollower =
                 known.stream().collect(groupingBy(each -> SchemaRoute.of(each).follower(), TreeMap::new, toList()));
         return Stream.concat(
@@ -51,7 +51,7 @@ record RouteRule(Evolution evolution) {
     private Stream<Violation> checkKey(Fact known) {
         var before = SchemaRoute.of(known);
         var event = evolution.currentName(known, evolution.actor().emits().events());
-        return evolution.current().part(evolution.subject(), Verb.ROUTES, event).stream()
+        return evolution.currentPart(Verb.ROUTES, event).stream()
                 .map(SchemaRoute::of)
                 .filter(now -> now.follower().equals(before.follower()) && !now.equals(before))
                 .map(now -> rerouted(known, before, now));

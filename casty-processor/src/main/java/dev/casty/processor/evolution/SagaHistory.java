@@ -24,7 +24,7 @@ record SagaHistory(Evolution evolution) {
     }
 
     List<Fact> lines() {
-        return evolution.recorded().parts(evolution.subject(), Verb.RUNS);
+        return evolution.recordedParts(Verb.RUNS);
     }
 
     StepFacts recorded(Step step) {
@@ -60,10 +60,12 @@ record SagaHistory(Evolution evolution) {
 
     Violation violation(Code code, Step step, String change, List<Fact> lines) {
         return Violation.of(
-                        code,
-                        step.body().method().origin(),
-                        "the step " + step.name() + " " + change + ", but sagas may be running")
+                        code, step.origin(), "the step " + step.name() + " " + change + ", but sagas may be running")
                 .because(lines.stream().map(evolution::quoted).toList());
+    }
+
+    Violation inconsistent(Step step, String change, List<Fact> lines) {
+        return violation(Code.INCONSISTENT_SAGA, step, change, lines);
     }
 
     /** Returns the end of a sentence that advises deleting quoted lines. */

@@ -2,7 +2,6 @@ package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.SagaModel.Step;
-import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.StepFacts;
@@ -79,8 +78,7 @@ record SagaPairRule(SagaHistory history) {
         return earlier(step)
                 .filter(each -> history.isStaged(each) && each.replacement().isEmpty())
                 .findFirst()
-                .map(first -> history.violation(
-                                Code.INCONSISTENT_SAGA, step, "is added as retired, like " + first.name(), List.of())
+                .map(first -> history.inconsistent(step, "is added as retired, like " + first.name(), List.of())
                         .because("after a rollback to this release, a saga that has run " + first.name()
                                 + " would skip " + step.name())
                         .help(
@@ -120,7 +118,7 @@ record SagaPairRule(SagaHistory history) {
     }
 
     private Violation violation(Step step, String change, List<Fact> lines) {
-        return history.violation(Code.INCONSISTENT_SAGA, step, change, lines).because(HALF);
+        return history.inconsistent(step, change, lines).because(HALF);
     }
 
     private static String following(Step first) {

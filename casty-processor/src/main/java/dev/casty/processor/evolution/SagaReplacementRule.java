@@ -1,7 +1,6 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.SagaModel.Step;
-import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.StepFacts;
@@ -26,8 +25,7 @@ record SagaReplacementRule(SagaHistory history) {
         return history.steps().stream()
                 .filter(each -> history.isAdded(each) && !history.isReplacement(each))
                 .findFirst()
-                .map(added -> history.violation(
-                                Code.INCONSISTENT_SAGA, step, "is retired and " + added.name() + " is new", List.of())
+                .map(added -> history.inconsistent(step, "is retired and " + added.name() + " is new", List.of())
                         .because("if one replaces the other, a saga between the two would run both or neither")
                         .help(
                                 "if " + added.name() + " takes over its work, use @Retired(replacedBy = \""
@@ -40,11 +38,8 @@ record SagaReplacementRule(SagaHistory history) {
         return history.recorded(step).having(StepFacts.REPLACED_BY).stream()
                 .flatMap(line -> history.step(replacement(line)).stream()
                         .filter(other -> !leadsTo(step, other) && !leadsTo(other, step))
-                        .map(other -> history.violation(
-                                        Code.INCONSISTENT_SAGA,
-                                        step,
-                                        "is no longer replaced by " + other.name(),
-                                        List.of(line))
+                        .map(other -> history.inconsistent(
+                                        step, "is no longer replaced by " + other.name(), List.of(line))
                                 .help(
                                         "keep @Retired(replacedBy = \"" + other.name() + "\");",
                                         "to return to " + step.name() + ", mark " + other.name()
@@ -65,8 +60,7 @@ record SagaReplacementRule(SagaHistory history) {
                 .filter(other -> history.isNewlyRetired(step) && history.wasActive(other))
                 .filter(other -> history.recorded(other).having(StepFacts.REPLACED_BY).stream()
                         .noneMatch(line -> replacement(line).equals(step.name())))
-                .map(other -> history.violation(
-                                Code.INCONSISTENT_SAGA,
+                .map(other -> history.inconsistent(
                                 step,
                                 "is replaced by the existing step " + other.name(),
                                 history.recorded(other).conditions())

@@ -48,10 +48,7 @@ record SagaRule(Evolution evolution, SagaHistory history) {
     }
 
     private Violation removed(Fact line) {
-        var origin = history.steps().stream()
-                .findFirst()
-                .map(each -> each.body().method().origin())
-                .orElseGet(evolution::origin);
+        var origin = history.steps().stream().findFirst().map(Step::origin).orElseGet(evolution::origin);
         return Violation.of(
                         Code.STRANDED_SAGA,
                         origin,

@@ -2,7 +2,6 @@ package dev.casty.processor.evolution;
 
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
-import dev.casty.processor.schema.StateVersions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,8 +27,7 @@ public final class SchemaRules {
         if (!changedKeys.isEmpty()) {
             return new Findings(changedKeys, List.of(), List.of(), List.of());
         }
-        var known = new StateVersions(original.recorded(), original.subject())
-                .advancedTo(original.actor().stateVersion());
+        var known = original.versions().advancedTo(original.actor().stateVersion());
         var evolution = original.with(known, original.current(), original.file());
         var incompatibilities = new ArrayList<Violation>();
         var risks = new ArrayList<Violation>();

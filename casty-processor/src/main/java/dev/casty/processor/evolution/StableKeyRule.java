@@ -17,7 +17,7 @@ final class StableKeyRule {
         var current = hadState(evolution) && !(evolution.actor().durability() instanceof Durable)
                 ? List.<Fact>of()
                 : evolution.current().parts(evolution.subject(), Verb.KEYED);
-        return evolution.recorded().parts(evolution.subject(), Verb.KEYED).stream()
+        return evolution.recordedParts(Verb.KEYED).stream()
                 .filter(each -> !current.contains(each))
                 .map(each -> changed(evolution, each, current))
                 .toList();

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 record StateRule(Evolution evolution, TypeComparison types) {
     Stream<Violation> check() {
         var subject = evolution.subject();
-        var fields = evolution.recorded().parts(subject, Verb.KEEPS);
-        var saved = evolution.recorded().parts(subject, Verb.SAVES);
+        var fields = evolution.recordedParts(Verb.KEEPS);
+        var saved = evolution.recordedParts(Verb.SAVES);
         if (!(evolution.actor().durability() instanceof Durable durable)) {
             return Stream.concat(fields.stream(), saved.stream()).limit(1).map(this::noLongerDurable);
         }
@@ -91,7 +91,7 @@ record StateRule(Evolution evolution, TypeComparison types) {
     }
 
     private void compare(Fact known, String what, Origin origin, TypeComparison.Use use) {
-        for (var now : evolution.current().part(evolution.subject(), known.verb(), known.name())) {
+        for (var now : evolution.currentPart(known.verb(), known.name())) {
             var written = SchemaType.parse(known.type());
             var read = SchemaType.parse(now.type());
             if (known.verb() == Verb.KEEPS && ContainerKind.losesEdits(written, read)) {
@@ -110,19 +110,16 @@ record StateRule(Evolution evolution, TypeComparison types) {
 
     private Stream<Violation> behaviors() {
         var subject = evolution.subject();
-        List<Fact> added = evolution.added(subject, subject, Verb.BECOMES);
-        for (var known : evolution.recorded().parts(subject, Verb.BECOMES)) {
-            for (var now : evolution.current().part(subject, Verb.BECOMES, known.name())) {
+        for (var known : evolution.recordedParts(Verb.BECOMES)) {
+            for (var now : evolution.currentPart(Verb.BECOMES, known.name())) {
                 var what = "the behavior " + known.name();
                 types.compare(known, now.type(), what, evolution.origin(now.type()), TypeComparison.Use.STORED);
             }
         }
         return evolution.removed(subject, subject, Verb.BECOMES).stream()
-                .map(each -> RemovalError.of(
+                .map(each -> RemovalError.ofActorPart(
                         evolution,
                         each,
-                        added,
-                        added.size() == 1 ? evolution.origin(added.get(0).type()) : evolution.origin(),
                         "the behavior " + each.name() + " was removed from " + evolution.label()
                                 + ", but stored data may still contain it"));
     }

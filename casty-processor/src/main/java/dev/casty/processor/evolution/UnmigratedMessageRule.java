@@ -10,7 +10,6 @@ import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
 import dev.casty.processor.schema.SchemaType;
-import dev.casty.processor.schema.StateVersions;
 import dev.casty.processor.schema.Verb;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +61,7 @@ public record UnmigratedMessageRule(ActorModel actor, Schema before, Schema now)
     /** Checks the migrations that the schema file doesn't record yet, against the classes that it does. */
     public static List<Violation> ofNewMigrations(Evolution evolution) {
         var actor = evolution.actor();
-        int recorded = new StateVersions(evolution.recorded(), evolution.subject()).current();
+        int recorded = evolution.versions().current();
         return migrations(actor)
                 .filter(each -> each.from() >= recorded)
                 .flatMap(each -> new UnmigratedMessageRule(actor, evolution.recorded(), ActorFacts.ofJournal(actor))

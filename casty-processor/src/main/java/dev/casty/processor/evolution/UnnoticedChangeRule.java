@@ -27,8 +27,11 @@ import java.util.stream.Stream;
  * @param defaults the version of the defaults in this compilation
  */
 public record UnnoticedChangeRule(Evolution evolution, int defaults) {
-    public List<Violation> warnings() {
-        return changedView().stream().toList();
+    public Optional<Violation> changedView() {
+        return viewLine()
+                .filter(each -> !recorded(each).contains(each))
+                .flatMap(each -> recorded(each).stream().findFirst())
+                .map(this::changedView);
     }
 
     /** Returns the lines that an update adds. */
@@ -66,13 +69,6 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
 
     private List<Fact> recorded(Fact line) {
         return evolution.recorded().part(line.subject(), line.verb(), line.name());
-    }
-
-    private Optional<Violation> changedView() {
-        return viewLine()
-                .filter(each -> !recorded(each).contains(each))
-                .flatMap(each -> recorded(each).stream().findFirst())
-                .map(this::changedView);
     }
 
     private Violation changedView(Fact line) {
