@@ -95,8 +95,7 @@ record FollowerReader(
     }
 
     private boolean ignores(TypeElement follower, TypeHierarchy event) {
-        return Annotations.find(follower, IGNORES).stream()
-                .flatMap(each -> Annotations.values(each, "value").stream())
+        return Annotations.values(follower, IGNORES, "value").stream()
                 .flatMap(each -> compilation.classIn(each).stream())
                 .anyMatch(each -> event.contains(ClassName.get(each)));
     }

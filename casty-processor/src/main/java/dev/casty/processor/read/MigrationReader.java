@@ -84,9 +84,8 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
     private static Set<String> defaulted(ExecutableElement method) {
         return method.getParameters().stream()
                 .flatMap(each -> each.asType() instanceof DeclaredType type
-                        ? Annotations.find(type.asElement(), DEFAULTED).stream()
+                        ? Annotations.texts(type.asElement(), DEFAULTED)
                         : Stream.empty())
-                .flatMap(Annotations::texts)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -69,10 +69,8 @@ public final class ProjectionReader {
                 .map(each -> handler(each.method()))
                 .toList();
         var resets = methods.readAll(members, ON_REBUILD);
-        var emitters = classes(annotation, "of");
-        var ignored = Annotations.find(type, FollowerReader.IGNORES)
-                .map(each -> classes(each, "value"))
-                .orElse(List.of());
+        var emitters = classes(type, PROJECTION, "of");
+        var ignored = classes(type, FollowerReader.IGNORES, "value");
         var partitionBy = text(annotation, "partitionBy");
         var events = emitters.stream()
                 .flatMap(this::eventsOf)
@@ -99,8 +97,7 @@ public final class ProjectionReader {
     }
 
     private Stream<TypeElement> eventsOf(TypeElement emitter) {
-        return Annotations.find(emitter, EventReader.EMITS).stream()
-                .flatMap(each -> classes(each, "value").stream())
+        return classes(emitter, EventReader.EMITS, "value").stream()
                 .flatMap(each -> SealedTypes.expand(each).leaves().reversed().stream());
     }
 
@@ -151,9 +148,9 @@ public final class ProjectionReader {
                 || seen.add(element) && components.stream().anyMatch(each -> isCompositeRecord(each.asType(), seen));
     }
 
-    private List<TypeElement> classes(AnnotationMirror annotation, String member) {
+    private List<TypeElement> classes(TypeElement annotated, ClassName annotation, String member) {
         var classes = new ArrayList<TypeElement>();
-        Annotations.values(annotation, member)
+        Annotations.values(annotated, annotation, member)
                 .forEach(each -> compilation.classIn(each).ifPresentOrElse(classes::add, types::markUnresolved));
         return classes;
     }
@@ -202,9 +199,7 @@ public final class ProjectionReader {
     }
 
     private boolean isSubtype(TypeMirror type, TypeMirror supertype) {
-        return compilation
-                .types()
-                .isSubtype(
-                        compilation.types().erasure(type), compilation.types().erasure(supertype));
+        var util = compilation.types();
+        return util.isSubtype(util.erasure(type), util.erasure(supertype));
     }
 }

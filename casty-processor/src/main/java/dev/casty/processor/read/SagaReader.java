@@ -119,10 +119,8 @@ public final class SagaReader {
                 .map(Members.Member::method)
                 .filter(each -> each.getModifiers().contains(Modifier.ABSTRACT)
                         && each.getParameters().isEmpty()
-                        && compilation
-                                .classOf(each.getReturnType())
-                                .map(ClassName::get)
-                                .equals(Optional.of(SagaModel.STATUS)))
+                        && compilation.isClass(
+                                each.getReturnType(), type -> SagaModel.STATUS.equals(ClassName.get(type))))
                 .map(each -> each.getSimpleName().toString())
                 .distinct()
                 .toList();

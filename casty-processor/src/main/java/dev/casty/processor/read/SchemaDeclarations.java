@@ -52,8 +52,8 @@ public record SchemaDeclarations(Compilation compilation) {
 
     /** Returns the strings in one of Casty's annotations on a type. */
     public Set<String> annotationValues(String type, String annotation) {
-        return type(type).flatMap(each -> Annotations.find(each, KnownTypes.annotation(annotation))).stream()
-                .flatMap(Annotations::texts)
+        return type(type).stream()
+                .flatMap(each -> Annotations.texts(each, KnownTypes.annotation(annotation)))
                 .collect(Collectors.toSet());
     }
 
@@ -102,7 +102,7 @@ public record SchemaDeclarations(Compilation compilation) {
         return candidates(related)
                 .filter(each -> Annotations.has(each, KnownTypes.ACTOR) || Sagas.isSaga(each))
                 .filter(each -> Sagas.stableName(each).equals(stableName))
-                .map(each -> Sagas.isSaga(each) ? Sagas.actorName(each).reflectionName() : binaryName(each))
+                .map(Sagas::binaryName)
                 .distinct()
                 .toList();
     }
@@ -110,8 +110,7 @@ public record SchemaDeclarations(Compilation compilation) {
     /** Returns whether a projection has this name. It searches the same classes as {@link #actorsNamed}. */
     public boolean hasProjection(String name, Collection<String> related) {
         return candidates(related)
-                .flatMap(each -> Annotations.find(each, KnownTypes.annotation("Projection")).stream())
-                .flatMap(Annotations::texts)
+                .flatMap(each -> Annotations.texts(each, KnownTypes.annotation("Projection")))
                 .anyMatch(name::equals);
     }
 
@@ -124,9 +123,5 @@ public record SchemaDeclarations(Compilation compilation) {
     /** Returns whether an actor declares that another class may have its names. */
     public boolean mayShareNames(String actor) {
         return type(actor).filter(StableNames::mayBeShared).isPresent();
-    }
-
-    private static String binaryName(TypeElement type) {
-        return ClassName.get(type).reflectionName();
     }
 }

@@ -84,10 +84,7 @@ public record UnpersistedChangeReader(Compilation compilation, TypeElement type,
     /** A field that is set while the state is loaded, or at the start, is rebuilt from what was saved. */
     private Optional<UnpersistedChange> unsaved(Durable durable, Field field) {
         var stateCode = ClassSource.calledFrom(source.methods(List.of(field.name())), STATE_METHODS);
-        boolean isSeen = stateCode.stream()
-                .map(SourceMember::tokens)
-                .anyMatch(code -> code.list().contains(field.name())
-                        || code.indexesOf("this").anyMatch(each -> code.is(each + 1, ")", ",")));
+        boolean isSeen = stateCode.stream().anyMatch(each -> each.mayUse(field.name()));
         var save = durable.saves().getFirst();
         boolean hasSource = stateCode.stream().anyMatch(each -> each.name().equals(save.name()));
         var returnsField = new Tokens(List.of("return", field.name(), ";"));

@@ -10,8 +10,6 @@ import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
-import dev.casty.processor.read.source.SourceFiles;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,8 +26,10 @@ import javax.lang.model.type.TypeMirror;
 /**
  * Decides from declared types which collections a field that is not persisted may refer to, if either field belongs to
  * a class without readable source: a superclass from another module, or a Kotlin class.
+ *
+ * @param declarations the instance fields, in the order of {@link Durable#fields}
  */
-final class UnreadableSharing {
+record UnreadableSharing(Compilation compilation, TypeElement actor, List<VariableElement> declarations) {
 
     /** Classes that are open to subclasses or have opaque fields, but that no program uses to wrap its state. */
     private static final Pattern UNRELATED = Pattern.compile(
@@ -37,22 +37,9 @@ final class UnreadableSharing {
 
     private static final Pattern READ_ONLY = Pattern.compile("kotlin\\.collections\\.(List|Set|Map|Collection)");
 
-    private final Compilation compilation;
-    private final TypeElement actor;
-    private final SourceFiles files;
-
-    /** The instance fields, in the order of {@link Durable#fields}. */
-    private final List<VariableElement> declarations = new ArrayList<>();
-
-    private UnreadableSharing(Compilation compilation, TypeElement actor) {
-        this.compilation = compilation;
-        this.actor = actor;
-        files = new SourceFiles(compilation.elements());
-        TypeHierarchy.of(actor).instanceFields().forEach(declarations::add);
-    }
-
     static Durable apply(Compilation compilation, TypeElement actor, Durable durable) {
-        var check = new UnreadableSharing(compilation, actor);
+        var declarations = TypeHierarchy.of(actor).instanceFields().toList();
+        var check = new UnreadableSharing(compilation, actor, declarations);
         return durable.with(each -> check.sharing(each, durable.fields()), durable.restoredLast(), durable.hazards());
     }
 
@@ -78,8 +65,7 @@ final class UnreadableSharing {
     }
 
     private boolean isReadable(VariableElement field) {
-        var owner = ownerOf(field);
-        return !KotlinClass.isKotlin(owner) && !files.textOf(owner).isEmpty();
+        return compilation.hasJavaSource(ownerOf(field));
     }
 
     /** Kotlin's {@code setOf} returns a modifiable set, which a program may share because its type is read-only. */
@@ -94,11 +80,7 @@ final class UnreadableSharing {
     private boolean mayReachCollection(TypeMirror type, Set<TypeElement> seen) {
         return switch (type.getKind()) {
             case ARRAY -> mayReachCollection(((ArrayType) type).getComponentType(), seen);
-            case DECLARED ->
-                compilation
-                        .classOf(type)
-                        .filter(each -> seen.add(each) && mayReachCollection(each, seen))
-                        .isPresent();
+            case DECLARED -> compilation.isClass(type, each -> seen.add(each) && mayReachCollection(each, seen));
             default -> type.getKind() == TypeKind.TYPEVAR;
         };
     }

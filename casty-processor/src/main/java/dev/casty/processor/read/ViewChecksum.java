@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
@@ -54,9 +53,8 @@ final class ViewChecksum {
     private static Set<Tokens> reached(ClassSource source) {
         var methods = source.methods(List.of());
         // Calls are matched by name, so this leaves out the handlers, which often overload a helper.
-        var helpers = Stream.concat(
-                        methods.stream(), source.nestedTypes().stream().flatMap(each -> each.members().stream()))
-                .filter(each -> each.isMethod() && !each.hasAnnotation("On"))
+        var helpers = source.methodsWithNested()
+                .filter(each -> !each.hasAnnotation("On"))
                 .toList();
         var constants = source.statics().stream()
                 .map(each -> each.tokens().simplified())

@@ -41,9 +41,7 @@ public final class Annotations {
 
     /** Returns whether an element's own {@code @SuppressWarnings} lists a warning. */
     public static boolean suppresses(AnnotatedConstruct element, String warning) {
-        return find(element, ClassName.get(SuppressWarnings.class)).stream()
-                .flatMap(each -> values(each, "value").stream())
-                .anyMatch(each -> warning.equals(each.getValue()));
+        return texts(element, ClassName.get(SuppressWarnings.class)).anyMatch(warning::equals);
     }
 
     /** Returns whether a variable or its type has any annotation named {@code Nullable}. */
@@ -64,9 +62,9 @@ public final class Annotations {
         return value(annotation, member).flatMap(each -> text(each.getValue()));
     }
 
-    /** Returns the strings of the element {@code value}. */
-    public static Stream<String> texts(AnnotationMirror annotation) {
-        return values(annotation, "value").stream().flatMap(each -> text(each.getValue()).stream());
+    /** Returns the strings in the member {@code value} of the element's annotation. */
+    public static Stream<String> texts(AnnotatedConstruct element, ClassName annotation) {
+        return values(element, annotation, "value").stream().flatMap(each -> text(each.getValue()).stream());
     }
 
     /** Returns the value of an int element, or empty if it is omitted or unresolved. */
@@ -92,6 +90,11 @@ public final class Annotations {
     /** Returns the values of an array element, which may be a single value without braces. */
     public static List<AnnotationValue> values(AnnotationMirror annotation, String member) {
         return value(annotation, member).map(Annotations::elements).orElse(List.of());
+    }
+
+    /** Returns the values of a member of the element's annotation, or none if it lacks the annotation. */
+    public static List<AnnotationValue> values(AnnotatedConstruct element, ClassName annotation, String member) {
+        return find(element, annotation).map(each -> values(each, member)).orElse(List.of());
     }
 
     /** Returns the values of an array element that have the given type, which omits unresolved ones. */

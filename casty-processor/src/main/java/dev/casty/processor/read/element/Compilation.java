@@ -6,6 +6,7 @@ import dev.casty.processor.model.declaration.GeneratedName.State;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -32,6 +33,11 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
     public boolean isSource(Element element) {
         return Declarations.withEnclosing(element)
                 .anyMatch(each -> each instanceof TypeElement type && sources.contains(qualifiedName(type)));
+    }
+
+    /** Returns whether the Java source of the class can be read. The stub of a Kotlin class doesn't count. */
+    public boolean hasJavaSource(TypeElement type) {
+        return !KotlinClass.isKotlin(type) && !names.sourceFiles().textOf(type).isEmpty();
     }
 
     /** Returns whether code in the package of {@code from} can access a field, method or constructor. */
@@ -125,6 +131,11 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
             case ERROR -> genericClass((DeclaredType) type);
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether the type is a class that meets the condition. */
+    public boolean isClass(TypeMirror type, Predicate<TypeElement> condition) {
+        return classOf(type).filter(condition).isPresent();
     }
 
     private Optional<TypeElement> genericClass(DeclaredType type) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -80,12 +79,8 @@ public final class GeneratedNames {
             case DISPATCH -> "Dispatch";
         };
         var name = ClassName.get(owner);
-        return ClassName.get(
-                name.packageName(), prefix(owner).orElseGet(() -> String.join("_", name.simpleNames())) + suffix);
-    }
-
-    private static Optional<String> prefix(TypeElement owner) {
-        return Annotations.find(owner, KnownTypes.PREFIX).flatMap(each -> Annotations.text(each, "value"));
+        var prefix = Annotations.find(owner, KnownTypes.PREFIX).flatMap(each -> Annotations.text(each, "value"));
+        return ClassName.get(name.packageName(), prefix.orElseGet(() -> String.join("_", name.simpleNames())) + suffix);
     }
 
     /** Returns whether {@code owner} registered a name first. {@code Outer.Cart} and {@code Outer_Cart} compete. */

@@ -70,10 +70,6 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
         return metadata.kind() == kind;
     }
 
-    boolean isSealed() {
-        return is(Kind.SEALED);
-    }
-
     /** Returns the direct subclasses of a sealed class, which Kotlin requires to be in the same package. */
     List<TypeElement> permitted() {
         return Declarations.classesIn(packageOf(element))
@@ -82,11 +78,8 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
     }
 
     public static Element packageOf(Element type) {
-        var around = type;
-        while (!(around instanceof PackageElement) && around.getEnclosingElement() != null) {
-            around = around.getEnclosingElement();
-        }
-        return around;
+        var around = type.getEnclosingElement();
+        return type instanceof PackageElement || around == null ? type : packageOf(around);
     }
 
     /** Returns the properties that have a field and are not {@code @Transient}. */

@@ -33,6 +33,11 @@ public final class Sagas {
 
     /** Returns the stable name of an actor, or of the one that is generated for a saga. */
     public static String stableName(TypeElement type) {
-        return StableNames.of(type, (isSaga(type) ? actorName(type) : ClassName.get(type)).reflectionName());
+        return StableNames.of(type, binaryName(type));
+    }
+
+    /** Returns the binary name of a class, or of its generated actor if it is a saga. */
+    public static String binaryName(TypeElement type) {
+        return (isSaga(type) ? actorName(type) : ClassName.get(type)).reflectionName();
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.metadata.ClassMetadata.Kind;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -96,6 +97,6 @@ public final class TypeHierarchy {
 
     public static boolean isSealed(TypeElement type) {
         return type.getModifiers().contains(Modifier.SEALED)
-                || KotlinClass.of(type).filter(KotlinClass::isSealed).isPresent();
+                || KotlinClass.of(type).filter(each -> each.is(Kind.SEALED)).isPresent();
     }
 }

@@ -75,7 +75,7 @@ public final class Fields {
             slot.parts = Site.partsOf(name);
             slot.keys.clear();
             slot.underTwoKeys.clear();
-            slot.set(new Reach(slot.current.same(), Set.of(), Set.of()));
+            slot.set(slot.current.withoutContents());
         } else if (call == Call.ADD) {
             var key = arguments.slice(0, arguments.find(","));
             for (var each : passed.same()) {

@@ -6,6 +6,7 @@ import dev.casty.processor.read.source.Tokens;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The code that the interpreter can look into: that of the actor, its nested classes and the records in its state. */
 final class Routines {
@@ -25,9 +26,7 @@ final class Routines {
         this.source = source;
         methods = source.methods(fieldNames).stream().map(Routine::of).toList();
         constructors = source.constructors().stream().map(Routine::of).toList();
-        records = source.knownTypes().stream()
-                .filter(each -> each.hasKeyword("record"))
-                .toList();
+        records = source.records().toList();
     }
 
     List<Routine> constructors() {
@@ -61,9 +60,7 @@ final class Routines {
 
     /** Returns whether a constructor is known to keep a copy of one of its arguments, instead of the argument. */
     boolean copies(String type, int argument, int arguments) {
-        return type(type).stream()
-                .flatMap(each -> constructors(each).stream())
-                .filter(each -> each.parameters().size() == arguments)
+        return constructors(type, arguments)
                 .anyMatch(each -> isOnlyCopied(each.parameters().get(argument), each.body()));
     }
 
@@ -72,21 +69,19 @@ final class Routines {
      * constructor.
      */
     List<Routine> delegations(String type, int arguments) {
-        return type(type).stream()
-                .flatMap(each -> constructors(each).stream())
-                .filter(each -> each.parameters().size() == arguments
-                        && each.body().is(0, "this")
-                        && each.body().is(1, "("))
+        return constructors(type, arguments)
+                .filter(each -> each.body().is(0, "this") && each.body().is(1, "("))
                 .flatMap(each -> each.body().inside(1).splitAtCommas().stream()
                         .map(argument -> new Routine(type, each.parameters(), argument.prefixedWith("return"))))
                 .toList();
     }
 
-    private static List<Routine> constructors(SourceMember type) {
-        return type.members().stream()
-                .filter(each -> each.name().equals(type.name()) || each.isCompactConstructorOf(type.name()))
-                .map(each -> new Routine(type.name(), (each.isMethod() ? each : type).parameters(), each.body()))
-                .toList();
+    private Stream<Routine> constructors(String name, int arguments) {
+        return type(name).stream()
+                .flatMap(type -> type.members().stream()
+                        .filter(each -> each.name().equals(name) || each.isCompactConstructorOf(name))
+                        .map(each -> new Routine(name, (each.isMethod() ? each : type).parameters(), each.body())))
+                .filter(each -> each.parameters().size() == arguments);
     }
 
     private static boolean isOnlyCopied(String parameter, Tokens body) {

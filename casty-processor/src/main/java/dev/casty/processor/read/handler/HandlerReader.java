@@ -97,10 +97,7 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
         if (returned.getKind() == TypeKind.VOID || method.returnType().equals(KnownTypes.VOID)) {
             return new DeclaredReply(new Reply.Acknowledgement(), Visibility.PUBLIC, returned);
         }
-        if (compilation
-                .classOf(returned)
-                .filter(each -> TypeHierarchy.of(each).contains(KnownTypes.COMPLETION_STAGE))
-                .isPresent()) {
+        if (compilation.isClass(returned, each -> TypeHierarchy.of(each).contains(KnownTypes.COMPLETION_STAGE))) {
             return argument(returned, KnownTypes.COMPLETION_STAGE, where, Reply.Stage::new);
         }
         var use = types.read(returned, where);

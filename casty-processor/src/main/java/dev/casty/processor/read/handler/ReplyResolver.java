@@ -65,13 +65,9 @@ public record ReplyResolver(Compilation compilation, TypeReader types, TypeTable
         if (isVoidFallback(handler, message)) {
             return resolved.type().equals(TypeName.VOID) ? ReplyMatch.MATCHES : ReplyMatch.VOID_FALLBACK;
         }
-        return agree(handler.reply().type(), resolved) || isNarrower(handler, message)
+        return boxed(handler.reply().type()).equals(boxed(resolved.type())) || isNarrower(handler, message)
                 ? ReplyMatch.MATCHES
                 : ReplyMatch.MISMATCH;
-    }
-
-    private static boolean agree(TypeName reply, ResolvedReply resolved) {
-        return boxed(reply).equals(boxed(resolved.type()));
     }
 
     /** Returns whether a handler replies with a subtype of the requested type. */

@@ -15,12 +15,14 @@ import dev.casty.processor.read.flow.ObjectFlow;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.SourceMember;
+import dev.casty.processor.read.source.Tokens;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The analyzed source of a durable actor, shared by the recovery checks. */
@@ -39,7 +41,7 @@ final class ActorCode {
         this.types = types;
         this.mutable = mutable;
         this.source = source;
-        flow = new ObjectFlow(source, durable.fields().stream().map(Field::name).toList());
+        flow = new ObjectFlow(source, durable.fieldNames());
     }
 
     Durable durable() {
@@ -75,17 +77,18 @@ final class ActorCode {
 
     /** Returns whether a method modifies the value of a field in place. */
     boolean isModified(Field field) {
-        return modifiedFields.computeIfAbsent(
-                field.name(),
-                name -> source.methods(List.of(name)).stream()
-                        .anyMatch(each -> new FieldUses(name, FieldUses.Shape.CONTAINER).isModifiedIn(each.tokens())));
+        return modifiedFields.computeIfAbsent(field.name(), any -> anyMethod(field, FieldUses::isModifiedIn));
     }
 
     /** Returns whether a method assigns a field or modifies its value. */
     boolean changes(Field field) {
+        return isModified(field) || anyMethod(field, FieldUses::isAssignedIn);
+    }
+
+    /** Returns whether any method that can see the field uses it in this way. */
+    boolean anyMethod(Field field, BiPredicate<FieldUses, Tokens> use) {
         var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
-        return isModified(field)
-                || source.methods(List.of(field.name())).stream().anyMatch(each -> uses.isAssignedIn(each.tokens()));
+        return source.methods(List.of(field.name())).stream().anyMatch(each -> use.test(uses, each.tokens()));
     }
 
     /** Returns whether a value of this type, or a part of it, can be modified in place. */
@@ -148,9 +151,7 @@ final class ActorCode {
 
     private boolean isComponentModified(String name) {
         var uses = new FieldUses(name, FieldUses.Shape.CONTAINER);
-        var ownMethods = source.knownTypes().stream()
-                .filter(each -> each.hasKeyword("record"))
-                .flatMap(each -> each.members().stream());
+        var ownMethods = source.records().flatMap(each -> each.members().stream());
         return ownMethods.filter(SourceMember::isMethod).anyMatch(each -> uses.isModifiedIn(each.tokens()))
                 || Stream.concat(source.methods(List.of()).stream(), source.nestedTypes().stream())
                         .anyMatch(each -> uses.isModifiedAsComponentIn(each.tokens()));

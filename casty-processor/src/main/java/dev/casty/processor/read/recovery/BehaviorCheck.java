@@ -21,11 +21,7 @@ final class BehaviorCheck {
 
     BehaviorCheck(ActorCode code) {
         this.code = code;
-        methods = Stream.concat(
-                        code.source().methods(List.of()).stream(),
-                        code.source().nestedTypes().stream().flatMap(each -> each.members().stream()))
-                .filter(SourceMember::isMethod)
-                .toList();
+        methods = code.source().methodsWithNested().toList();
     }
 
     Stream<RecoveryHazard> hazards() {

@@ -32,9 +32,7 @@ record DuplicationCheck(ActorCode code) {
 
     private Stream<RecoveryHazard> inBehaviors(Field field) {
         boolean isPossible = code.isModifiable(field.type())
-                && code.durable().behaviors().stream()
-                        .flatMap(each -> each.restoredFields().stream())
-                        .anyMatch(each -> code.isModifiable(each.type()));
+                && code.durable().behaviorFields().anyMatch(each -> code.isModifiable(each.type()));
         return isPossible ? find(field, "", values -> isInBehavior(values, field)) : Stream.empty();
     }
 

@@ -5,9 +5,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.TypeHierarchy;
-import dev.casty.processor.read.source.SourceFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,15 +18,14 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /** Answers questions about an actor's fields from their declarations, where the code that uses them is out of sight. */
-record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor) {
+record FieldTypes(Compilation compilation, TypeElement actor) {
     private static final int MAX_DEPTH = 3;
 
     /** Returns whether the source of the class that declares a field can be read. Kotlin's stubs have no code. */
     boolean hasSource(Field field) {
         return element(field)
                 .map(each -> (TypeElement) each.getEnclosingElement())
-                .filter(each ->
-                        !KotlinClass.isKotlin(each) && !files.textOf(each).isEmpty())
+                .filter(compilation::hasJavaSource)
                 .isPresent();
     }
 
@@ -70,10 +67,8 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
 
     private boolean isValue(TypeMirror type) {
         return type.getKind().isPrimitive()
-                || compilation
-                        .classOf(type)
-                        .filter(each -> each.getKind() == ElementKind.ENUM || JdkTypes.isValue(ClassName.get(each)))
-                        .isPresent();
+                || compilation.isClass(
+                        type, each -> each.getKind() == ElementKind.ENUM || JdkTypes.isValue(ClassName.get(each)));
     }
 
     private boolean canHold(TypeMirror holder, TypeMirror value, int depth) {
@@ -92,10 +87,7 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
     /** A slot of type {@code Object} doesn't count, because nearly every library class has one. */
     private boolean accepts(TypeMirror slot, TypeMirror value) {
         return (slot.getKind() == TypeKind.ARRAY || slot.getKind() == TypeKind.DECLARED)
-                && compilation
-                        .classOf(slot)
-                        .filter(each -> Compilation.qualifiedName(each).equals("java.lang.Object"))
-                        .isEmpty()
+                && !compilation.isClass(slot, each -> ClassName.get(each).equals(ClassName.OBJECT))
                 && compilation.types().isAssignable(value, slot);
     }
 

@@ -51,8 +51,7 @@ final class HolderCheck {
 
     /** The wrapper implements only the declared type. */
     private boolean isDowncast(Field field) {
-        var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
-        return code.source().methods(List.of(field.name())).stream().anyMatch(each -> uses.isDowncastIn(each.tokens()));
+        return code.anyMethod(field, FieldUses::isDowncastIn);
     }
 
     /** A static registry, or the comparator of another field, can hold a collection too. */

@@ -28,8 +28,8 @@ record OrderCheck(ActorCode code) {
 
     Stream<RecoveryHazard> hazards() {
         var inFields = code.mutable().stream().flatMap(field -> inField(field).limit(1));
-        var inBehaviors = code.durable().behaviors().stream()
-                .flatMap(each -> each.restoredFields().stream())
+        var inBehaviors = code.durable()
+                .behaviorFields()
                 .flatMap(each -> collectionsIn(each.type()))
                 .toList();
         return Stream.concat(

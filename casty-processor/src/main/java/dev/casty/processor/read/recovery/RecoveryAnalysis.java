@@ -43,7 +43,7 @@ public final class RecoveryAnalysis {
                         .distinct()
                         .toList());
         var code = new ActorCode(durable, types, mutable, source);
-        var holders = new HolderCheck(code, new FieldTypes(compilation, files, actor));
+        var holders = new HolderCheck(code, new FieldTypes(compilation, actor));
         var orders = new OrderCheck(code);
         var hazards = Stream.of(
                         holders.hazards(),

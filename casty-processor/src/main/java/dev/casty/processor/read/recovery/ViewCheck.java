@@ -35,11 +35,7 @@ record ViewCheck(ActorCode code) {
             return field.isPersisted();
         }
         var loading = ClassSource.calledFrom(code.source().methods(List.of()), List.of("LoadState"));
-        return loading.isEmpty()
-                || loading.stream()
-                        .map(SourceMember::tokens)
-                        .anyMatch(each -> each.list().contains(field.name())
-                                || each.indexesOf("this").anyMatch(at -> each.is(at + 1, ")", ",")));
+        return loading.isEmpty() || loading.stream().anyMatch(each -> each.mayUse(field.name()));
     }
 
     private Optional<RecoveryHazard> hazard(Field field) {

@@ -43,11 +43,8 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
     public boolean takesService(ExecutableElement step) {
         return EffectsReader.provided(step).stream()
                 .map(Element::asType)
-                .anyMatch(each -> !InertCode.isValue(each)
-                        || compilation
-                                .classOf(each)
-                                .filter(DeclaredEffectsReader::hasOperations)
-                                .isPresent());
+                .anyMatch(each ->
+                        !InertCode.isValue(each) || compilation.isClass(each, DeclaredEffectsReader::hasOperations));
     }
 
     /** A record or an enum can be a client although it holds only values, such as a URL. */

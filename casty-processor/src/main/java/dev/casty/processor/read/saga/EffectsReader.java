@@ -107,15 +107,13 @@ public final class EffectsReader {
     }
 
     private StepEffects fromParameters(ExecutableElement step, boolean takesContext) {
+        boolean takesService = !provided(step).isEmpty();
         var traits = EnumSet.noneOf(Trait.class);
-        add(
-                traits,
-                Trait.HAS_EFFECT,
-                takesContext || takesId(step) || !provided(step).isEmpty());
+        add(traits, Trait.HAS_EFFECT, takesContext || takesId(step) || takesService);
         add(traits, Trait.MESSAGES_ACTORS, takesContext);
-        add(traits, Trait.USES_SERVICE, !provided(step).isEmpty());
+        add(traits, Trait.USES_SERVICE, takesService);
         add(traits, Trait.TAKES_ID, takesId(step));
-        var reach = Reach.of(takesContext, takesId(step) || !provided(step).isEmpty() || !injected.isEmpty());
+        var reach = Reach.of(takesContext, takesId(step) || takesService || !injected.isEmpty());
         return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of());
     }
 
@@ -134,14 +132,9 @@ public final class EffectsReader {
         boolean delivers = any(methods, each -> each.deliveries().findAny().isPresent());
         var traits = EnumSet.noneOf(Trait.class);
         add(traits, Trait.CALLS, calls != Count.NEVER);
-        add(
-                traits,
-                Trait.CALLS_SEVERAL,
-                calls.compareTo(Count.ONCE) > 0
-                        || calls != Count.NEVER
-                                && any(
-                                        resultHandlers,
-                                        each -> each.calls().findAny().isPresent()));
+        boolean callsAgain = calls != Count.NEVER
+                && any(resultHandlers, each -> each.calls().findAny().isPresent());
+        add(traits, Trait.CALLS_SEVERAL, calls.compareTo(Count.ONCE) > 0 || callsAgain);
         add(traits, Trait.DELIVERS, delivers);
         add(
                 traits,

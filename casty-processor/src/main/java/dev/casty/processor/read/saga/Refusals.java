@@ -70,8 +70,6 @@ record Refusals(Compilation compilation) {
     }
 
     private static boolean lists(Element element, ClassName annotation, String member) {
-        return Annotations.find(element, annotation)
-                .filter(each -> !Annotations.values(each, member).isEmpty())
-                .isPresent();
+        return !Annotations.values(element, annotation, member).isEmpty();
     }
 }

@@ -70,6 +70,17 @@ public final class ClassSource {
         return Collections.unmodifiableList(knownTypes);
     }
 
+    /** Returns the known types that are records. */
+    public Stream<SourceMember> records() {
+        return knownTypes.stream().filter(each -> each.hasKeyword("record"));
+    }
+
+    /** Returns the methods of the classes, and the methods and constructors of their nested types. */
+    public Stream<SourceMember> methodsWithNested() {
+        var nested = nestedTypes().stream().flatMap(each -> each.members().stream());
+        return Stream.concat(methods(List.of()).stream(), nested.filter(SourceMember::isMethod));
+    }
+
     /** Returns the methods that see these fields. That includes the methods of inner classes that don't hide them. */
     public List<SourceMember> methods(Collection<String> fields) {
         return methods(members, fields).filter(each -> !isConstructor(each)).toList();

@@ -99,7 +99,8 @@ public final class SourceFiles {
                 .toList();
     }
 
-    private Stream<TypeElement> find(String qualifiedName, TypeElement user) {
+    /** Returns the class with this name, if the module of {@code user} can see one. */
+    public Stream<TypeElement> find(String qualifiedName, TypeElement user) {
         return Stream.ofNullable(elements.getTypeElement(elements.getModuleOf(user), qualifiedName));
     }
 

@@ -83,6 +83,11 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
                         tokens.is(each - 1, ".", "::") ? tokens.is(each - 2, "this") : tokens.is(each + 1, "("));
     }
 
+    /** Returns whether this member mentions the field, or passes {@code this} to code that might use it. */
+    public boolean mayUse(String field) {
+        return tokens.list().contains(field) || tokens.indexesOf("this").anyMatch(at -> tokens.is(at + 1, ")", ","));
+    }
+
     private static List<SourceMember> split(Tokens body) {
         var members = new ArrayList<SourceMember>();
         for (int start = 0, index = 0; index < body.size(); ) {

@@ -107,10 +107,11 @@ public final class MarkReader {
     void add(TypeElement type, TypeShape shape) {
         var name = ClassName.get(type);
         var prefix = name.simpleName() + ".";
-        var onActor = dropped(actor)
+        var onActor = Annotations.texts(actor, DROPPED)
                 .filter(each -> each.startsWith(prefix) || each.contains("." + prefix))
                 .map(each -> each.substring(each.lastIndexOf(prefix) + prefix.length()));
-        dropped.put(name, Stream.concat(dropped(type), onActor).distinct().toList());
+        var onType = Annotations.texts(type, DROPPED);
+        dropped.put(name, Stream.concat(onType, onActor).distinct().toList());
         boolean hasComponents = shape instanceof TypeShape.Product
                 || shape instanceof TypeShape.Sum
                 || shape instanceof TypeShape.Singleton;
@@ -126,10 +127,6 @@ public final class MarkReader {
                 && !CASTY_PACKAGES.contains(name.packageName())) {
             separate.add(name);
         }
-    }
-
-    private static Stream<String> dropped(TypeElement type) {
-        return Annotations.find(type, DROPPED).stream().flatMap(Annotations::texts);
     }
 
     TypeMarks marks() {

@@ -55,11 +55,12 @@ record ThrowStatements(Elements elements, SourceFiles files) {
         for (Element each = user; each instanceof TypeElement around; each = each.getEnclosingElement()) {
             var member = member(around, first);
             if (member.isPresent()) {
-                return found(Compilation.qualifiedName(member.get()) + rest, user);
+                return files.find(Compilation.qualifiedName(member.get()) + rest, user)
+                        .findFirst();
             }
         }
         return candidates(first, user, imports).stream()
-                .flatMap(each -> found(each + rest, user).stream())
+                .flatMap(each -> files.find(each + rest, user))
                 .findFirst();
     }
 
@@ -80,9 +81,5 @@ record ThrowStatements(Elements elements, SourceFiles files) {
                 .map(each -> each.substring(0, each.length() - 1) + name)
                 .forEach(candidates::add);
         return candidates;
-    }
-
-    private Optional<TypeElement> found(String qualifiedName, TypeElement user) {
-        return Optional.ofNullable(elements.getTypeElement(elements.getModuleOf(user), qualifiedName));
     }
 }

@@ -134,20 +134,11 @@ public final class TypeTableReader {
         if (where.getKind() != ElementKind.FIELD && where.getKind() != ElementKind.RECORD_COMPONENT) {
             return;
         }
-        boolean isOfSensitiveType = compilation
-                .classOf(next.type())
-                .filter(each -> each.getKind() != ElementKind.RECORD)
-                .filter(TypeTableReader::isSensitive)
-                .isPresent();
-        if (isOfSensitiveType || isSensitive(where)) {
+        boolean isOfSensitiveType = compilation.isClass(
+                next.type(), each -> each.getKind() != ElementKind.RECORD && MarkReader.isSensitiveClass(each));
+        if (isOfSensitiveType || Annotations.has(where, KnownTypes.SENSITIVE)) {
             sensitive.add(StableNames.of(where));
         }
-    }
-
-    private static boolean isSensitive(Element element) {
-        return element instanceof TypeElement type
-                ? MarkReader.isSensitiveClass(type)
-                : Annotations.has(element, KnownTypes.SENSITIVE);
     }
 
     /** Counts the type names in a type, including its arguments. */
@@ -250,7 +241,7 @@ public final class TypeTableReader {
     private TypeShape product(KotlinClass kotlin, DataClass data) {
         var components =
                 data.properties().stream().map(KotlinType.Property::component).toList();
-        if (isSensitive(kotlin.element())) {
+        if (MarkReader.isSensitiveClass(kotlin.element())) {
             components.forEach(each -> sensitive.add(each.stableName()));
         }
         return new TypeShape.Product(components);
@@ -323,7 +314,7 @@ public final class TypeTableReader {
             var use = add(resolved, each);
             components.add(
                     MarkReader.component(each, each.getSimpleName().toString(), StableNames.of(each), resolved, use));
-            if (isSensitive(element)) {
+            if (MarkReader.isSensitiveClass(element)) {
                 sensitive.add(StableNames.of(each));
             }
         }
