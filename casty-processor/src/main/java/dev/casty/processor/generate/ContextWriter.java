@@ -1,12 +1,12 @@
 package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -30,7 +30,7 @@ final class ContextWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartContext extends GeneratedContext<CartRef> {
-    static JavaFile write(ActorModel actor) {
+    static GeneratedFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.visibleClassBuilder(actor.contextClass())
                 .addJavadoc(

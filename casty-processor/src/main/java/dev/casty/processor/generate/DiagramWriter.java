@@ -5,6 +5,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
@@ -34,8 +35,6 @@ import java.util.stream.Stream;
  * inferred from the ref types in an actor's constructors, messages and state.
  */
 public final class DiagramWriter {
-    private static final ClassName RECIPIENT = ClassName.get("dev.casty", "Recipient");
-
     private final List<ActorModel> actors;
     private final List<UnionModel> unions;
     /** Maps each ref class to the diagram id of its actor or union. */
@@ -150,7 +149,7 @@ public final class DiagramWriter {
         }
         switch (type) {
             case ParameterizedTypeName generic
-            when generic.rawType().equals(RECIPIENT) ->
+            when generic.rawType().equals(RuntimeTypes.RECIPIENT) ->
                 found.addAll(receivers(generic.typeArguments().get(0)));
             case ParameterizedTypeName generic ->
                 generic.typeArguments().forEach(each -> refsIn(each, actor, seen, found));

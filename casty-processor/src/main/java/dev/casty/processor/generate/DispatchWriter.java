@@ -6,7 +6,6 @@ import static dev.casty.processor.generate.output.SourceFile.stringGetter;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
-import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
@@ -18,6 +17,7 @@ import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.codec.MessageCodecsWriter;
 import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.BehaviorNames;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -28,7 +28,6 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.declaration.TypeNames;
 import java.util.List;
-import java.util.Set;
 import javax.lang.model.element.Modifier;
 
 /**
@@ -62,7 +61,7 @@ final class DispatchWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartDispatch extends ActorType<Cart, CartRef> {
-    static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
+    static GeneratedFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.classBuilder(actor.dispatchClass())
                 .addJavadoc("Describes the messages, handlers and hooks of {@link $T} to the runtime.\n", actor.name())
@@ -248,11 +247,7 @@ final class DispatchWriter {
     private static void addSensitive(ActorModel actor, TypeSpec.Builder dispatch) {
         var names = actor.types().sensitive();
         if (!names.isEmpty()) {
-            dispatch.addMethod(getter(
-                    "sensitive",
-                    ParameterizedTypeName.get(Set.class, String.class),
-                    "$L",
-                    StateWriter.setOf(names.stream())));
+            dispatch.addMethod(StateWriter.setGetter("sensitive", names.stream()));
         }
     }
 

@@ -31,8 +31,8 @@ final class EventWriter {
     // }
     static void addToRef(ActorModel actor, TypeSpec.Builder ref) {
         if (actor.emits() instanceof Emits emits) {
-            var element = ParameterizedTypeName.get(
-                    FollowedType.EMITTED, emits.type().value().box());
+            var event = emits.type().value().box();
+            var element = ParameterizedTypeName.get(FollowedType.EMITTED, event);
             ref.addMethod(MethodSpec.methodBuilder("events")
                     .addJavadoc(
                             "Returns a publisher of the committed events after a position. Each subscriber gets them\n")
@@ -47,9 +47,7 @@ final class EventWriter {
                 ref.addMethod(MethodSpec.methodBuilder("history")
                         .addJavadoc("Returns this actor's events in the event log. Does not block.\n")
                         .addModifiers(modifiers(actor, emits))
-                        .returns(ParameterizedTypeName.get(
-                                POSITION.peerClass("History"),
-                                emits.type().value().box()))
+                        .returns(ParameterizedTypeName.get(POSITION.peerClass("History"), event))
                         .addStatement("return loggedEvents()")
                         .build());
             }

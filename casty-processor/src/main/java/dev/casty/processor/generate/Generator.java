@@ -38,15 +38,15 @@ public final class Generator {
         var compilable = ErrorRecovery.of(actor, isValid);
         var files = new ArrayList<GeneratedFile>();
         if (actor.ref().isFree()) {
-            files.add(new GeneratedFile.Source(RefWriter.write(compilable)));
+            files.add(RefWriter.write(compilable));
         }
         if (actor.context().isFree()) {
-            files.add(new GeneratedFile.Source(ContextWriter.write(compilable)));
+            files.add(ContextWriter.write(compilable));
         }
         // The dispatch class of a private actor wouldn't compile.
         if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatchClass());
-            files.add(new GeneratedFile.Source(DispatchWriter.write(compilable, defaults, defaultsVersion, shared)));
+            files.add(DispatchWriter.write(compilable, defaults, defaultsVersion, shared));
             files.addAll(shared.takeFiles());
             defaults.file(actor.declaration()).ifPresent(files::add);
         }
@@ -100,7 +100,7 @@ public final class Generator {
                 .addJavadoc(
                         "A placeholder that deferred {@link $T} until other annotation processors had run.\n",
                         owner.name());
-        return new GeneratedFile.Source(file.build(type));
+        return file.build(type);
     }
 
     /** Returns a placeholder class that makes the compiler look for a class before that is generated. */
@@ -108,10 +108,10 @@ public final class Generator {
         var file = new SourceFile(owner, Set.of(), Set.of());
         var type = file.classBuilder(missing.peerClass(missing.simpleName() + "_Reference"))
                 .addField(missing, "actor");
-        return new GeneratedFile.Source(file.build(type));
+        return file.build(type);
     }
 
     public static List<GeneratedFile> generate(UnionModel union) {
-        return union.ref().isFree() ? List.of(new GeneratedFile.Source(UnionRefWriter.write(union))) : List.of();
+        return union.ref().isFree() ? List.of(UnionRefWriter.write(union)) : List.of();
     }
 }

@@ -112,15 +112,9 @@ record InjectionWriter(ActorModel actor, InjectionNames names) {
             return CodeBlock.of("$T.of($T.class, $L)", RuntimeTypes.GENERIC_TYPE, generic.rawType(), arguments);
         }
         if (type instanceof WildcardTypeName wildcard) {
-            return wildcard.lowerBounds().isEmpty()
-                    ? CodeBlock.of(
-                            "$T.extending($L)",
-                            RuntimeTypes.GENERIC_TYPE,
-                            type(wildcard.upperBounds().get(0)))
-                    : CodeBlock.of(
-                            "$T.above($L)",
-                            RuntimeTypes.GENERIC_TYPE,
-                            type(wildcard.lowerBounds().get(0)));
+            boolean isUpper = wildcard.lowerBounds().isEmpty();
+            var bound = (isUpper ? wildcard.upperBounds() : wildcard.lowerBounds()).get(0);
+            return CodeBlock.of("$T.$L($L)", RuntimeTypes.GENERIC_TYPE, isUpper ? "extending" : "above", type(bound));
         }
         return CodeBlock.of("$T.class", type instanceof ArrayTypeName ? TypeNames.erased(type) : type);
     }

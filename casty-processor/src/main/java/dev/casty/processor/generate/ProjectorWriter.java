@@ -76,7 +76,7 @@ public final class ProjectorWriter {
                         .addStatement(call(each, CodeBlock.of("")))
                         .addStatement("return true")
                         .build()));
-        return new GeneratedFile.Source(file.build(type));
+        return file.build(type);
     }
 
     // return List.of("shop.Account$Paid");

@@ -2,11 +2,11 @@ package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -42,7 +42,7 @@ final class RefWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartRef extends GeneratedRef implements Recipient<CartMessage> {
-    static JavaFile write(ActorModel actor) {
+    static GeneratedFile write(ActorModel actor) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.visibleClassBuilder(actor.refClass())
                 .addJavadoc("A reference to a {@link $T} actor, with typed methods to send and ask.\n", actor.name())

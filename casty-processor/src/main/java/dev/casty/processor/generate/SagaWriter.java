@@ -59,7 +59,7 @@ public final class SagaWriter {
         writer.addHandlers();
         writer.addAccessors();
         writer.addStatusMethods();
-        return new GeneratedFile.Source(file.build(writer.type));
+        return file.build(writer.type);
     }
 
     /**
@@ -70,7 +70,7 @@ public final class SagaWriter {
         var file = new SourceFile(saga.declaration(), Set.of(), Set.of());
         var prefix = saga.context().simpleName().replaceFirst("Context$", "");
         return Stream.of(saga.actor(), saga.context(), saga.context().peerClass(prefix + "Ref"))
-                .<GeneratedFile>map(each -> new GeneratedFile.Source(file.build(file.visibleClassBuilder(each))))
+                .map(each -> file.build(file.visibleClassBuilder(each)))
                 .toList();
     }
 

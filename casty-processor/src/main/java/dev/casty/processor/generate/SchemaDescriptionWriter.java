@@ -7,13 +7,11 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
-import dev.casty.processor.model.Message;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.model.type.TypeShape.Enumeration;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.model.type.TypeShape.Sum;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -70,7 +68,7 @@ final class SchemaDescriptionWriter {
                                 + each.method().name() + "()"));
         if (durable.isCustom()) {
             var save = durable.saves().get(0);
-            line(1, save.name() + "(): " + plain(save.returnType()) + ", " + Detection.ENCODING.label());
+            line(1, save.name() + "(): " + save.returnType() + ", " + Detection.ENCODING.label());
         }
         for (var each : durable.persisted()) {
             line(1, field(each) + ", " + Detection.describe(actor.types(), each));
@@ -84,15 +82,11 @@ final class SchemaDescriptionWriter {
     }
 
     private static String field(Field field) {
-        return called(field.name(), field.stableName()) + ": " + plain(field.type());
+        return called(field.name(), field.stableName()) + ": " + field.type();
     }
 
     private static String called(String name, String stableName) {
         return name.equals(stableName) ? name : name + " as \"" + stableName + "\"";
-    }
-
-    private static String plain(TypeName type) {
-        return type.toString();
     }
 
     // messages
@@ -102,10 +96,10 @@ final class SchemaDescriptionWriter {
         line(0, "messages");
         for (var each : actor.protocol().messages()) {
             for (var type : each.types()) {
-                line(1, "\"" + each.stableName() + "\": " + plain(type) + local(each.label(), type));
+                line(1, "\"" + each.stableName() + "\": " + type + local(each.label(), type));
             }
             if (!each.reply().equals(TypeName.VOID)) {
-                line(2, "reply: " + plain(each.reply()) + local(reply(each), each.reply()));
+                line(2, "reply: " + each.reply() + local("the reply to " + each.label(), each.reply()));
             }
         }
     }
@@ -119,14 +113,8 @@ final class SchemaDescriptionWriter {
         }
         for (var each : actor.exceptions()) {
             line(1, "\"" + each.stableName() + "\"");
-            each.parts()
-                    .forEach(
-                            part -> line(2, part.name() + ": " + plain(part.type()) + local(part.name(), part.type())));
+            each.parts().forEach(part -> line(2, part.name() + ": " + part.type() + local(part.name(), part.type())));
         }
-    }
-
-    private static String reply(Message message) {
-        return "the reply to " + message.label();
     }
 
     private String local(String what, TypeName type) {
@@ -144,9 +132,7 @@ final class SchemaDescriptionWriter {
     private void types() {
         line(0, "types");
         var sorted = new TreeMap<String, TypeShape>();
-        for (Map.Entry<TypeName, TypeShape> each : actor.types().shapes().entrySet()) {
-            sorted.put(plain(each.getKey()), each.getValue());
-        }
+        actor.types().shapes().forEach((type, shape) -> sorted.put(type.toString(), shape));
         sorted.forEach(this::type);
     }
 
@@ -154,7 +140,7 @@ final class SchemaDescriptionWriter {
         switch (shape) {
             case Product(var components) -> {
                 line(1, "record " + name);
-                components.forEach(each -> line(2, called(each.name(), each.stableName()) + ": " + plain(each.type())));
+                components.forEach(each -> line(2, called(each.name(), each.stableName()) + ": " + each.type()));
             }
             case Enumeration(var constants) -> {
                 line(1, "enum " + name);
@@ -162,7 +148,7 @@ final class SchemaDescriptionWriter {
             }
             case Sum(var alternatives, var isAbstract) -> {
                 line(1, "sealed " + name);
-                alternatives.forEach(each -> line(2, each.stableName() + ": " + plain(each.type())));
+                alternatives.forEach(each -> line(2, each.stableName() + ": " + each.type()));
             }
             case Custom custom -> line(1, name + ", encoded by " + custom.codec());
             default -> {}

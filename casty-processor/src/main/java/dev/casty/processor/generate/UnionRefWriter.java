@@ -4,13 +4,13 @@ import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import com.palantir.javapoet.TypeVariableName;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
@@ -40,7 +40,7 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
 
     // @Generated("dev.casty.processor")
     // final class ObserverRef extends GeneratedUnion {
-    static JavaFile write(UnionModel union) {
+    static GeneratedFile write(UnionModel union) {
         var file = new SourceFile(union.declaration(), union.javaLangNames(), union.warnings());
         var type = file.visibleClassBuilder(union.ref().name())
                 .addJavadoc(
@@ -61,9 +61,7 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
 
     private static List<Field> fields(UnionModel union) {
         var names = new NameAllocator();
-        names.newName("message");
-        names.newName("timeout");
-        names.newName("members");
+        List.of("message", "timeout", "members").forEach(names::newName);
         var fields = new ArrayList<Field>();
         for (var member : union.members()) {
             if (member instanceof ActorMember(var actor, var origin)) {
@@ -152,28 +150,25 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
     //     return List.of(logger, metrics);
     // }
     private void addMembers(TypeSpec.Builder type) {
-        var method =
-                SourceFile.overriding("members", ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF));
         type.addMethod(
                 fields.stream().anyMatch(Field::isUnion)
-                        ? flattened(method).build()
-                        : method.addStatement("return $T.of($L)", RuntimeTypes.LIST, fieldNames())
-                                .build());
+                        ? flattened()
+                        : SourceFile.listGetter("members", RuntimeTypes.ACTOR_REF, fieldNames()));
     }
 
     // List<ActorRef> members = new ArrayList<>();
     // members.addAll(observer.members());
     // members.add(cart);
     // return List.copyOf(members);
-    private MethodSpec.Builder flattened(MethodSpec.Builder method) {
-        method.addStatement(
-                "$T members = new $T<>()",
-                ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF),
-                RuntimeTypes.ARRAY_LIST);
+    private MethodSpec flattened() {
+        var list = ParameterizedTypeName.get(RuntimeTypes.LIST, RuntimeTypes.ACTOR_REF);
+        var method = SourceFile.overriding("members", list)
+                .addStatement("$T members = new $T<>()", list, RuntimeTypes.ARRAY_LIST);
         for (var each : fields) {
             method.addStatement(each.isUnion() ? "members.addAll($L.members())" : "members.add($L)", each.name());
         }
-        return method.addStatement("return $T.copyOf(members)", RuntimeTypes.LIST);
+        return method.addStatement("return $T.copyOf(members)", RuntimeTypes.LIST)
+                .build();
     }
 
     // @Override

@@ -7,6 +7,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
@@ -170,55 +171,43 @@ final class ViewWriter {
     // public Query city(String value) { return new Query(this, withValue(0, value)); }
     private void addFilters(ViewModel.Column column, int number, TypeSpec.Builder type) {
         var name = column.name();
+        var selects = "Selects the rows whose " + name + " is";
+        var value = ParameterSpec.builder(column.type(), "value").build();
+        var collection = ParameterizedTypeName.get(
+                ClassName.get(Collection.class), column.type().box());
         type.addMethod(refinement(
-                        name,
-                        "Selects the rows whose " + name + " is this value"
-                                + (column.type().isPrimitive() ? "" : ", which may be null"),
-                        CodeBlock.of("withValue($L, value)", number))
-                .addParameter(column.type(), "value")
-                .build());
+                name,
+                selects + " this value" + (column.type().isPrimitive() ? "" : ", which may be null"),
+                CodeBlock.of("withValue($L, value)", number),
+                value));
         type.addMethod(refinement(
-                        name + "In",
-                        "Selects the rows whose " + name + " is one of up to 1,000 values",
-                        CodeBlock.of("withFilter($L, $T.IN, values)", number, OPERATOR))
-                .addParameter(
-                        ParameterizedTypeName.get(
-                                ClassName.get(Collection.class), column.type().box()),
-                        "values")
-                .build());
+                name + "In",
+                selects + " one of up to 1,000 values",
+                CodeBlock.of("withFilter($L, $T.IN, values)", number, OPERATOR),
+                ParameterSpec.builder(collection, "values").build()));
         for (var range : column.hasRanges() ? RANGES : List.<Range>of()) {
             var suffix = column.isTemporal() ? range.temporalSuffix() : range.suffix();
-            type.addMethod(refinement(
-                            name + suffix,
-                            "Selects the rows whose " + name + " is"
-                                    + suffix.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT) + " this value",
-                            CodeBlock.of(
-                                    "withFilter($L, $T.$L, $T.of(value))",
-                                    number,
-                                    OPERATOR,
-                                    range.operator(),
-                                    List.class))
-                    .addParameter(column.type(), "value")
-                    .build());
+            var words = suffix.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);
+            var filter =
+                    CodeBlock.of("withFilter($L, $T.$L, $T.of(value))", number, OPERATOR, range.operator(), List.class);
+            type.addMethod(refinement(name + suffix, selects + words + " this value", filter, value));
         }
         var order = "orderBy" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
         type.addMethod(refinement(
-                        order,
-                        "Sorts by " + name + " instead, with nulls last",
-                        CodeBlock.of("withOrder($L, false)", number))
-                .build());
+                order, "Sorts by " + name + " instead, with nulls last", CodeBlock.of("withOrder($L, false)", number)));
         type.addMethod(refinement(
-                        order + "Descending",
-                        "Sorts by " + name + " in reverse instead, with nulls first",
-                        CodeBlock.of("withOrder($L, true)", number))
-                .build());
+                order + "Descending",
+                "Sorts by " + name + " in reverse instead, with nulls first",
+                CodeBlock.of("withOrder($L, true)", number)));
     }
 
-    private MethodSpec.Builder refinement(String name, String summary, CodeBlock selection) {
+    private MethodSpec refinement(String name, String summary, CodeBlock selection, ParameterSpec... parameters) {
         return MethodSpec.methodBuilder(name)
                 .addJavadoc("$L.\n", summary)
                 .addModifiers(Modifier.PUBLIC)
                 .returns(query)
-                .addStatement("return new $T(this, $L)", query, selection);
+                .addParameters(List.of(parameters))
+                .addStatement("return new $T(this, $L)", query, selection)
+                .build();
     }
 }

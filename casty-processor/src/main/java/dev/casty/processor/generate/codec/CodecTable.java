@@ -96,9 +96,8 @@ public final class CodecTable {
     public CodeBlock codec(TypeName declared) {
         var type = TypeNames.upperBound(declared);
         var plain = CodecNames.plain(type);
-        var known = constants.get(plain);
-        if (known != null) {
-            return CodeBlock.of("$T.$L", holder, known);
+        if (constants.containsKey(plain)) {
+            return reference(plain);
         }
         var shape = types.shape(type);
         if (shape instanceof Custom custom) {

@@ -53,17 +53,14 @@ public final class ExceptionsWriter {
 
     /** Returns the actor's type table, extended with the records. */
     public TypeTable types() {
-        var shapes = new LinkedHashMap<TypeName, TypeShape>(actor.types().shapes());
+        var types = actor.types();
+        var shapes = new LinkedHashMap<TypeName, TypeShape>(types.shapes());
         records.forEach((exception, name) -> shapes.put(
                 name,
                 new Product(exception.parts().stream()
                         .map(each -> new Component(each.name(), each.name(), each.type()))
                         .toList())));
-        return new TypeTable(
-                shapes,
-                actor.types().sensitive(),
-                actor.types().kotlin(),
-                actor.types().marks());
+        return new TypeTable(shapes, types.sensitive(), types.kotlin(), types.marks());
     }
 
     // .exception(OutOfStock.class, "shop.OutOfStock", ExceptionCodec.of(

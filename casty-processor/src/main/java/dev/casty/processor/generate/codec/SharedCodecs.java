@@ -115,6 +115,6 @@ public final class SharedCodecs {
                 type -> classFor(actor, type));
         var codec = table.implement(file.classBuilder(shared.codec, shared.origin), shared.type);
         table.emit(codec);
-        return new GeneratedFile.Source(file.build(codec));
+        return file.build(codec);
     }
 }

@@ -129,10 +129,7 @@ public final class SignatureWriter {
     public static Optional<String> ofArguments(TypeTable types, List<Parameter> parameters) {
         var writer = new SignatureWriter(types);
         writer.begin('(');
-        for (var each : parameters) {
-            writer.name(each.name());
-            writer.write(each.type());
-        }
+        parameters.forEach(each -> writer.part(each.name(), each.type()));
         writer.end(')');
         boolean hasParts =
                 parameters.stream().anyMatch(each -> of(types, each.type()).indexOf('|') > 1);
@@ -143,9 +140,7 @@ public final class SignatureWriter {
     public static String ofBehaviors(TypeTable types, List<BehaviorState> behaviors) {
         var writer = new SignatureWriter(types);
         writer.begin('<');
-        for (var each : behaviors) {
-            writer.write(each);
-        }
+        behaviors.forEach(writer::write);
         writer.end('>');
         return writer.text();
     }
@@ -154,10 +149,7 @@ public final class SignatureWriter {
     static String ofEmitted(TypeTable types, List<FollowedType> followed) {
         var writer = new SignatureWriter(types);
         writer.begin('(');
-        for (var each : followed) {
-            writer.name(each.stableName());
-            writer.write(each.name());
-        }
+        followed.forEach(each -> writer.part(each.stableName(), each.name()));
         writer.end(')');
         return writer.text();
     }
@@ -168,8 +160,7 @@ public final class SignatureWriter {
         markDropped(group, behavior.declaration().name());
         for (var each : behavior.restoredFields()) {
             markValue(group, each.stableName(), each.type(), each.isSensitive(), each.isRequired());
-            name(each.stableName());
-            write(each.type());
+            part(each.stableName(), each.type());
         }
         end(')');
     }
@@ -248,18 +239,14 @@ public final class SignatureWriter {
             case Product(var components) -> {
                 int group = begin(type, '(');
                 markComponents(group, type, components);
-                for (var each : components) {
-                    name(each.stableName());
-                    write(each.type());
-                }
+                components.forEach(each -> part(each.stableName(), each.type()));
                 end(')');
             }
             case Sum(var alternatives, var isAbstract) -> {
                 int group = begin(type, '<');
                 for (var each : alternatives) {
                     mark(SENSITIVE, group, each.stableName(), types.marks().isSensitive(each.type()));
-                    name(each.stableName());
-                    write(each.type());
+                    part(each.stableName(), each.type());
                 }
                 end('>');
             }
@@ -293,6 +280,11 @@ public final class SignatureWriter {
 
     private void end(char bracket) {
         text.append(bracket);
+    }
+
+    private void part(String name, TypeName type) {
+        name(name);
+        write(type);
     }
 
     private void name(String name) {

@@ -1,7 +1,6 @@
 package dev.casty.processor.generate.codec;
 
 import com.palantir.javapoet.ArrayTypeName;
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -10,7 +9,6 @@ import dev.casty.processor.generate.output.CodecNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.Map;
 import java.util.Set;
@@ -104,14 +102,10 @@ public record ValueCode(CodecTable codecs) {
         if (type.isPrimitive()) {
             return CodeBlock.of(EMPTY.getOrDefault(type, "0"));
         }
-        return codecs.types().shape(type) instanceof Plain plain && isOptional(plain.name())
+        return codecs.types().shape(type) instanceof Plain plain
+                        && plain.name().canonicalName().startsWith("java.util.Optional")
                 ? CodeBlock.of("$T.empty()", plain.name())
                 : CodeBlock.of("null");
-    }
-
-    private static boolean isOptional(ClassName name) {
-        return JdkTypes.isOptional(name)
-                || name.packageName().equals("java.util") && name.simpleName().startsWith("Optional");
     }
 
     /** All small integer types share one variable-length encoding. */

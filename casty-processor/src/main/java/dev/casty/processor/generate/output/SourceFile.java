@@ -102,10 +102,10 @@ public record SourceFile(Declaration owner, Set<String> javaLangNames, Set<Strin
         return annotation.build();
     }
 
-    public JavaFile build(TypeSpec.Builder type) {
-        return JavaFile.builder(owner.name().packageName(), type.build())
+    public GeneratedFile build(TypeSpec.Builder type) {
+        return new GeneratedFile.Source(JavaFile.builder(owner.name().packageName(), type.build())
                 .indent("    ")
                 .skipJavaLangImports(javaLangNames.isEmpty())
-                .build();
+                .build());
     }
 }

@@ -72,12 +72,8 @@ record BehaviorStateWriter(ActorModel actor, List<BehaviorState> persisted, Code
         for (int number = 0; number < subclassesFirst.size(); number++) {
             var each = subclassesFirst.get(number);
             var fields = each.restoredFields();
-            var condition = fields.isEmpty()
-                    ? CodeBlock.of(
-                            "if (behavior instanceof $T)", each.declaration().name())
-                    : CodeBlock.of(
-                            "if (behavior instanceof $T each)",
-                            each.declaration().name());
+            var type = each.declaration().name();
+            var condition = CodeBlock.of("if (behavior instanceof $T$L)", type, fields.isEmpty() ? "" : " each");
             CodeLists.beginBranch(method, number, condition);
             method.addStatement("out.packMapHeader(1)")
                     .addStatement("out.packString($S)", each.stableName())

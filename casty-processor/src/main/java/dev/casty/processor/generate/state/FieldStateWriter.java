@@ -48,7 +48,8 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
         if (fields.stream().anyMatch(this::mayNeedComparator)) {
             state.addMethod(dependsOnInitialOrder());
         }
-        state.addMethod(each(perField("write", TypeName.VOID).addParameter(RuntimeTypes.PACKER, "out"), this::writeOf));
+        state.addMethod(
+                each(perField(actor, "write", TypeName.VOID).addParameter(RuntimeTypes.PACKER, "out"), this::writeOf));
         state.addMethod(read("read", Set.of(Sharing.FROM_CONSTRUCTOR)));
         if (fields.stream().anyMatch(each -> each.sharing() == Sharing.POSSIBLE)) {
             state.addMethod(read("readInPlace", Set.of(Sharing.FROM_CONSTRUCTOR, Sharing.POSSIBLE)));
@@ -56,7 +57,7 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
     }
 
     private MethodSpec read(String name, Set<Sharing> inPlace) {
-        var method = perField(name, TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in");
+        var method = perField(actor, name, TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in");
         return rejectingNull(each(method, field -> readOf(field, inPlace.contains(field.sharing()))));
     }
 
@@ -80,7 +81,7 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
         return method.build();
     }
 
-    private MethodSpec.Builder perField(String name, TypeName returned) {
+    static MethodSpec.Builder perField(ActorModel actor, String name, TypeName returned) {
         return SourceFile.overriding(name, returned)
                 .addParameter(actor.name(), "actor")
                 .addParameter(TypeName.INT, "field");
@@ -121,7 +122,10 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
     //     };
     private MethodSpec choose(String name, TypeName type, Detection detection, Function<Field, CodeBlock> of) {
         return select(
-                perField(name, type), each -> detectionOf(each) == detection, of, "super." + name + "(actor, field)");
+                perField(actor, name, type),
+                each -> detectionOf(each) == detection,
+                of,
+                "super." + name + "(actor, field)");
     }
 
     /** Completes a method with a switch expression that has a case for each field that {@code hasCase} accepts. */
@@ -153,7 +157,7 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
     //         default -> super.recorded(actor, field, recorder);
     //     };
     private MethodSpec recorded() {
-        var method = perField("recorded", ClassName.OBJECT).addParameter(RuntimeTypes.RECORDER, "recorder");
+        var method = perField(actor, "recorded", ClassName.OBJECT).addParameter(RuntimeTypes.RECORDER, "recorder");
         ValueCode.suppressCasts(method, fields.stream().map(Field::type));
         return select(method, this::isCollection, this::recorded, "super.recorded(actor, field, recorder)");
     }
@@ -214,7 +218,7 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
     //         default -> false;
     //     };
     private MethodSpec dependsOnInitialOrder() {
-        var method = perField("dependsOnInitialOrder", TypeName.BOOLEAN);
+        var method = perField(actor, "dependsOnInitialOrder", TypeName.BOOLEAN);
         return select(method, this::mayNeedComparator, FieldStateWriter::orderCheck, "false");
     }
 
@@ -267,6 +271,6 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
     }
 
     private boolean isCollection(Field field) {
-        return codecs.types().shape(field.type()) instanceof Plain plain && JdkTypes.isCollection(plain.name());
+        return Detection.collection(codecs.types(), field).isPresent();
     }
 }

@@ -50,8 +50,7 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
         }
         var dropped = actor.types().marks().droppedFrom(actor.name());
         if (!dropped.isEmpty()) {
-            state.addMethod(getter(
-                    "dropped", ParameterizedTypeName.get(Set.class, String.class), "$L", setOf(dropped.stream())));
+            state.addMethod(setGetter("dropped", dropped.stream()));
         }
         if (durable.isCustom()) {
             addCustom(durable.saves().get(0), durable.loads().get(0), state);
@@ -118,12 +117,12 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
     private void addCustom(Method save, Method load, TypeSpec.Builder state) {
         var type = save.returnType().box();
         state.addMethod(FieldStateWriter.detection(Map.of()));
-        var write = perField("write")
+        var write = FieldStateWriter.perField(actor, "write", TypeName.VOID)
                 .addParameter(RuntimeTypes.PACKER, "out")
                 .addStatement(codecs.values().write(type, CodeBlock.of("saved(actor::$L)", save.name())));
         ValueCode.suppressCasts(write, Stream.of(type));
         state.addMethod(write.build());
-        state.addMethod(perField("read")
+        state.addMethod(FieldStateWriter.perField(actor, "read", TypeName.VOID)
                 .addParameter(RuntimeTypes.UNPACKER, "in")
                 .addStatement("load($L, actor::$L)", codecs.values().read(type), load.name())
                 .build());
@@ -136,24 +135,22 @@ public record StateWriter(ActorModel actor, Durable durable, CodecTable codecs) 
     private MethodSpec queryable() {
         var hidden = setOf(actor.types().sensitive().stream());
         var names = durable.persisted().stream().filter(Field::isQueryable).map(Field::stableName);
-        return SourceFile.overriding("queryable", RuntimeTypes.QUERYABLE_FIELDS)
-                .addStatement(
-                        durable.isQueryable()
-                                ? CodeBlock.of("return $T.all($L)", RuntimeTypes.QUERYABLE_FIELDS, hidden)
-                                : CodeBlock.of(
-                                        "return $T.of($L, $L)", RuntimeTypes.QUERYABLE_FIELDS, setOf(names), hidden))
-                .build();
+        var type = RuntimeTypes.QUERYABLE_FIELDS;
+        return durable.isQueryable()
+                ? getter("queryable", type, "$T.all($L)", type, hidden)
+                : getter("queryable", type, "$T.of($L, $L)", type, setOf(names), hidden);
+    }
+
+    // @Override public Set<String> dropped() { return Set.of("coupon"); }
+    public static MethodSpec setGetter(String name, Stream<String> names) {
+        return getter(name, ParameterizedTypeName.get(Set.class, String.class), "$L", setOf(names));
     }
 
     /** {@code Set.of("a", "b")}. */
-    public static CodeBlock setOf(Stream<String> names) {
+    private static CodeBlock setOf(Stream<String> names) {
         return CodeBlock.of(
                 "$T.of($L)",
                 Set.class,
                 names.map(each -> CodeBlock.of("$S", each)).collect(CodeBlock.joining(", ")));
-    }
-
-    private MethodSpec.Builder perField(String name) {
-        return SourceFile.overriding(name).addParameter(actor.name(), "actor").addParameter(TypeName.INT, "field");
     }
 }
