@@ -22,7 +22,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,9 +145,8 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     private void bind() {
         var config = settings.apply(presets()).build();
-        transports.add(
-                NettyTransport.bind(TransportSettings.builder(config.clusterId(), new NodeAddress(config.bindHost(), 0))
-                        .build()));
+        var address = new NodeAddress(config.bindHost(), 0);
+        transports.add(NettyTransport.bind(TransportSettings.loopback(config.clusterId(), address)));
     }
 
     private void make(int number) {
@@ -240,13 +238,9 @@ public final class DevelopmentCluster implements AutoCloseable {
     /** Blocks all traffic between a node and the other nodes, in both directions, without notifying any of them. */
     public void isolate(int number) {
         var cut = nodes.get(number).address();
-        IntStream.range(0, nodes.size()).forEach(each -> {
-            if (each == number) {
-                transports.get(each).block(any -> true, any -> true);
-            } else {
-                transports.get(each).block(cut::equals, cut::equals);
-            }
-        });
+        for (int each = 0; each < nodes.size(); each++) {
+            transports.get(each).block(each == number ? any -> true : cut::equals);
+        }
     }
 
     /** Removes all network partitions. The nodes reconnect automatically. */

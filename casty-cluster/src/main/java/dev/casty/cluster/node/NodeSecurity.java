@@ -54,18 +54,19 @@ final class NodeSecurity {
     /** Returns the transport's settings. May block while it asks the journal for its route. */
     TransportSettings transportSettings(ClusterConfig config) {
         var bind = new NodeAddress(config.bindHost(), config.port());
-        var settings = TransportSettings.builder(config.clusterId(), bind).advertised(advertised(config));
+        return TransportSettings.of(config.clusterId(), bind, advertised(config), security(config));
+    }
+
+    private TransportSecurity security(ClusterConfig config) {
         var tls = config.tls();
         if (generated != null) {
             var own = generated.credentials();
-            settings.security(
-                    new TransportSecurity.Pinned(own.certificate(), own.key(), generated.verifier()::accepts));
+            return new TransportSecurity.Pinned(own.certificate(), own.key(), generated.verifier()::accepts);
         } else if (tls != null) {
-            settings.tls(tls.certificate(), tls.key(), tls.authority());
-        } else if (config.insecure()) {
-            settings.insecure();
+            return new TransportSecurity.MutualTls(
+                    tls.certificate(), tls.key(), tls.authority(), TransportSecurity.MutualTls.DEFAULT_RELOAD);
         }
-        return settings.build();
+        return config.insecure() ? new TransportSecurity.Insecure() : new TransportSecurity.LoopbackOnly();
     }
 
     private static NodeAddress advertised(ClusterConfig config) {

@@ -63,7 +63,7 @@ final class AcceptHandshake extends HandshakeHandler {
             refuse(context, RefusalReason.ITSELF, "");
         } else if (!hello.target().equals(transport.self.address())) {
             redirect(context);
-        } else if (transport.partition().severs(hello.self().address())) {
+        } else if (transport.isBlocked(hello.self().address())) {
             transport.handshakes.ignore(context.channel());
         } else {
             offer(context, hello, version);

@@ -46,7 +46,7 @@ final class DialAttempt {
     }
 
     void start() {
-        if (transport.partition().severs(endpoint.address())) {
+        if (transport.isBlocked(endpoint.address())) {
             return; // an injected partition: let the attempt time out
         }
         transport.blockingTasks.execute(() -> {

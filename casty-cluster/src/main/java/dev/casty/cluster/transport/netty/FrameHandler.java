@@ -79,8 +79,7 @@ final class FrameHandler extends ByteToMessageDecoder {
 
     private void received(Lane lane, ByteBuf frame) {
         transport.counters.frame(lane);
-        if (frame.isReadable()
-                && !transport.partition().dropsFrom(connection.peer().address())) {
+        if (frame.isReadable() && !transport.isBlocked(connection.peer().address())) {
             transport.notifyReceiver(receiver -> receiver.received(connection.peer(), lane, frame));
         }
     }
@@ -120,7 +119,7 @@ final class FrameHandler extends ByteToMessageDecoder {
         if (event instanceof IdleStateEvent idle) {
             if (idle.state() == IdleState.READER_IDLE) {
                 connection.close();
-            } else if (!transport.partition().severs(connection.peer().address())) {
+            } else if (!transport.isBlocked(connection.peer().address())) {
                 sendHeartbeat(context);
             }
         } else {

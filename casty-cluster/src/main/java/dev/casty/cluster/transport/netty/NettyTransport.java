@@ -195,7 +195,7 @@ public final class NettyTransport implements Transport {
             throw new IllegalArgumentException("a frame must have 1 to " + MAX_FRAME + " bytes, but had " + size);
         }
         var started = running();
-        if (started.partition().dropsTo(to)) {
+        if (started.isBlocked(to)) {
             frame.release();
             return true;
         }
@@ -217,28 +217,21 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Simulates a network partition, replacing any previous one. Frames are dropped silently, and no connection can be
-     * established with an address that is blocked in both directions.
-     *
-     * @param to the addresses to which frames are dropped
-     * @param from the addresses from which frames are dropped
+     * Simulates a network partition, replacing any previous one. Frames to and from the addresses are dropped silently,
+     * and no connection can be established with them.
      */
-    public void block(Predicate<NodeAddress> to, Predicate<NodeAddress> from) {
-        setPartition(new InjectedPartition(to, from));
-    }
-
-    /** Ends the partition that {@link #block} started. */
-    public void heal() {
-        setPartition(InjectedPartition.NONE);
-    }
-
-    private void setPartition(InjectedPartition partition) {
+    public void block(Predicate<NodeAddress> addresses) {
         var started = running();
-        started.partition(partition);
+        started.block(addresses);
         loop.execute(() -> {
             started.handshakes.closeIgnored();
             started.endpoints.retry();
         });
+    }
+
+    /** Ends the partition that {@link #block} started. */
+    public void heal() {
+        block(any -> false);
     }
 
     @Override

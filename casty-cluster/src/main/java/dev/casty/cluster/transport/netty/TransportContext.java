@@ -1,5 +1,6 @@
 package dev.casty.cluster.transport.netty;
 
+import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.RefusalReason;
@@ -10,6 +11,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +33,7 @@ final class TransportContext {
     final PendingHandshakes handshakes = new PendingHandshakes(this);
     final AcceptedConnections admitted;
     private final Transport.Receiver receiver;
-    private volatile InjectedPartition partition = InjectedPartition.NONE;
+    private volatile Predicate<NodeAddress> blocked = any -> false;
     private volatile boolean closed;
     private long lastStamp;
 
@@ -58,12 +60,13 @@ final class TransportContext {
         admitted = new AcceptedConnections(settings.maxNodesPerHost());
     }
 
-    InjectedPartition partition() {
-        return partition;
+    /** Returns whether a simulated partition separates this node from the address. */
+    boolean isBlocked(NodeAddress address) {
+        return blocked.test(address);
     }
 
-    void partition(InjectedPartition changed) {
-        partition = changed;
+    void block(Predicate<NodeAddress> addresses) {
+        blocked = addresses;
     }
 
     /** Returns the next handshake sequence number. */

@@ -4,13 +4,11 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.tls.TransportSecurity;
 import io.netty.buffer.ByteBufUtil;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 
 /**
- * The addresses, timeouts, limits and security mode of a node's TCP transport. {@link #builder} supplies defaults.
+ * The addresses, timeouts, limits and security mode of a node's TCP transport. {@link #of} supplies defaults.
  *
  * @param name the node's name in thread names and logs
  * @param bind the address to listen on; port 0 lets the operating system choose
@@ -29,7 +27,7 @@ import java.util.Set;
  * @param maxBackoff the longest delay, and thus how long finding a restarted node may take; 5 s by default
  * @param idleTimeout the read-idle time after which a connection is closed, and three times the heartbeat interval; 10 s by
  *     default. If too short, GC pauses close connections; if too long, dead connections are replaced late
- * @param security the security mode; plaintext on loopback only by default
+ * @param security the security mode
  */
 public record TransportSettings(
         String name,
@@ -47,11 +45,7 @@ public record TransportSettings(
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
 
     public TransportSettings {
-        Objects.requireNonNull(name, "name");
-        Objects.requireNonNull(bind, "bind");
-        Objects.requireNonNull(security, "security");
-        if (!HandshakeFields.isHost(
-                Objects.requireNonNull(advertised, "advertised").host())) {
+        if (!HandshakeFields.isHost(advertised.host())) {
             throw new IllegalArgumentException("the advertised host '" + advertised.host()
                     + "' must consist of letters, digits and . _ : % -, with a length of at most "
                     + HandshakeFields.MAX_BYTES);
@@ -60,24 +54,10 @@ public record TransportSettings(
             throw new IllegalArgumentException(
                     advertised.host() + " is a wildcard address that other nodes can't dial: set advertisedHost(...)");
         }
-        int idBytes = ByteBufUtil.utf8Bytes(Objects.requireNonNull(clusterId, "clusterId"));
+        int idBytes = ByteBufUtil.utf8Bytes(clusterId);
         if (idBytes < 1 || idBytes > HandshakeFields.MAX_BYTES) {
             throw new IllegalArgumentException(
                     "clusterId must have 1 to " + HandshakeFields.MAX_BYTES + " bytes, but had " + idBytes);
-        }
-        if (!handshakeTimeout.isPositive() || !minBackoff.isPositive() || !idleTimeout.isPositive()) {
-            throw new IllegalArgumentException("handshakeTimeout, minBackoff and silence must be positive, but were "
-                    + handshakeTimeout + ", " + minBackoff + " and " + idleTimeout);
-        }
-        if (maxBackoff.compareTo(minBackoff) < 0) {
-            throw new IllegalArgumentException("maxBackoff must be at least minBackoff, but was " + maxBackoff
-                    + " with a minBackoff of " + minBackoff);
-        }
-        if (maxHandshakes < 1) {
-            throw new IllegalArgumentException("maxHandshakes must be at least 1, but was " + maxHandshakes);
-        }
-        if (maxNodesPerHost < 1) {
-            throw new IllegalArgumentException("maxNodesPerHost must be at least 1, but was " + maxNodesPerHost);
         }
     }
 
@@ -86,87 +66,25 @@ public record TransportSettings(
         return WILDCARD_HOSTS.contains(host);
     }
 
-    /** Returns a builder whose advertised address defaults to the bind address. */
-    public static Builder builder(String clusterId, NodeAddress bind) {
-        return new Builder(clusterId, bind);
+    /** Returns the settings of a plaintext transport that advertises its bind address. */
+    public static TransportSettings loopback(String clusterId, NodeAddress bind) {
+        return of(clusterId, bind, bind, new TransportSecurity.LoopbackOnly());
     }
 
-    /** A builder for {@link TransportSettings}, which documents each setting. */
-    public static final class Builder {
-        private static final String NAME = "casty";
-
-        private final String clusterId;
-        private final NodeAddress bind;
-        private NodeAddress advertised;
-        private Duration handshakeTimeout = Duration.ofSeconds(5);
-        private int maxHandshakes = 256;
-        private int maxNodesPerHost = 256;
-        private Duration minBackoff = Duration.ofMillis(50);
-        private Duration maxBackoff = Duration.ofSeconds(5);
-        private Duration idleTimeout = Duration.ofSeconds(10);
-        private TransportSecurity security = new TransportSecurity.LoopbackOnly();
-
-        private Builder(String clusterId, NodeAddress bind) {
-            this.clusterId = clusterId;
-            this.bind = bind;
-            advertised = bind;
-        }
-
-        public Builder advertised(NodeAddress value) {
-            advertised = value;
-            return this;
-        }
-
-        public Builder handshakes(Duration timeout, int max) {
-            handshakeTimeout = timeout;
-            maxHandshakes = max;
-            return this;
-        }
-
-        public Builder nodesPerHost(int max) {
-            maxNodesPerHost = max;
-            return this;
-        }
-
-        public Builder backoff(Duration min, Duration max) {
-            minBackoff = min;
-            maxBackoff = max;
-            return this;
-        }
-
-        public Builder idleTimeout(Duration value) {
-            idleTimeout = value;
-            return this;
-        }
-
-        /** Enables {@link TransportSecurity.MutualTls} with the given PEM files. */
-        public Builder tls(Path certificate, Path key, Path authority) {
-            return security(new TransportSecurity.MutualTls(
-                    certificate, key, authority, TransportSecurity.MutualTls.DEFAULT_RELOAD));
-        }
-
-        public Builder insecure() {
-            return security(new TransportSecurity.Insecure());
-        }
-
-        public Builder security(TransportSecurity value) {
-            security = value;
-            return this;
-        }
-
-        public TransportSettings build() {
-            return new TransportSettings(
-                    NAME,
-                    bind,
-                    advertised,
-                    clusterId,
-                    handshakeTimeout,
-                    maxHandshakes,
-                    maxNodesPerHost,
-                    minBackoff,
-                    maxBackoff,
-                    idleTimeout,
-                    security);
-        }
+    /** Returns settings with the default timeouts and limits. */
+    public static TransportSettings of(
+            String clusterId, NodeAddress bind, NodeAddress advertised, TransportSecurity security) {
+        return new TransportSettings(
+                "casty",
+                bind,
+                advertised,
+                clusterId,
+                /* handshakeTimeout= */ Duration.ofSeconds(5),
+                /* maxHandshakes= */ 256,
+                /* maxNodesPerHost= */ 256,
+                /* minBackoff= */ Duration.ofMillis(50),
+                /* maxBackoff= */ Duration.ofSeconds(5),
+                /* idleTimeout= */ Duration.ofSeconds(10),
+                security);
     }
 }

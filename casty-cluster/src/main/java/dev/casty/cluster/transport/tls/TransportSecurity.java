@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Objects;
 
 /** The security mode of a node's connections, which must be the same on all nodes of a cluster. */
 public sealed interface TransportSecurity {
@@ -42,14 +41,5 @@ public sealed interface TransportSecurity {
      */
     record MutualTls(Path certificate, Path key, Path authority, Duration reload) implements TransportSecurity {
         public static final Duration DEFAULT_RELOAD = Duration.ofSeconds(10);
-
-        public MutualTls {
-            Objects.requireNonNull(certificate, "certificate");
-            Objects.requireNonNull(key, "key");
-            Objects.requireNonNull(authority, "authority");
-            if (!reload.isPositive()) {
-                throw new IllegalArgumentException("reload must be positive, but was " + reload);
-            }
-        }
     }
 }

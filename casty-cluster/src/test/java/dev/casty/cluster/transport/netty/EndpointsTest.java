@@ -30,7 +30,7 @@ class EndpointsTest {
     private final Endpoints links = shared.endpoints;
 
     private TransportContext shared() {
-        var settings = TransportSettings.builder("test", new NodeAddress("127.0.0.1", 0))
+        var settings = new SettingsBuilder("test", new NodeAddress("127.0.0.1", 0))
                 .backoff(Duration.ofMillis(1), Duration.ofMillis(1))
                 .build();
         var loop = threads.next();

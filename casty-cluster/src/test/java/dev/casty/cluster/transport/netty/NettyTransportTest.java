@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -267,7 +268,7 @@ class NettyTransportTest {
         var other = node();
         one.reach(other, "before");
 
-        one.transport.block(address -> true, address -> true);
+        one.transport.block(address -> true);
         assertThat(one.send(other, Lane.MESSAGES, "into the void")).isTrue();
         other.send(one, Lane.MESSAGES, "from beyond");
         one.transport.heal();
@@ -283,7 +284,7 @@ class NettyTransportTest {
     void noConnectionIsEstablishedDuringATwoWayPartition() {
         var one = node();
         var other = node();
-        one.transport.block(address -> true, address -> true);
+        one.transport.block(address -> true);
 
         other.send(one, Lane.MESSAGES, "waits");
 
@@ -298,37 +299,22 @@ class NettyTransportTest {
     }
 
     @Test
-    void outboundFramesCanBeBlockedAlone() {
-        var one = node();
-        var other = node();
-        one.transport.block(other.peer.address()::equals, address -> false);
-
-        one.send(other, Lane.MESSAGES, "lost");
-        other.send(one, Lane.MESSAGES, "arrives");
-
-        one.awaitReceived("arrives");
-        one.transport.heal();
-        one.reach(other, "heard");
-        assertThat(other.received).doesNotContain("lost");
-    }
-
-    @Test
-    void inboundFramesCanBeBlockedAlone() {
+    void aPartitionDropsInboundFrames() {
         var one = node();
         var other = node();
         other.reach(one, "before");
         long heard = one.transport.counters().bytesIn.get();
-        one.transport.block(address -> false, other.peer.address()::equals);
+        one.transport.block(other.peer.address()::equals);
+        var lost = "lost".repeat(1000);
 
-        other.send(one, Lane.MESSAGES, "lost");
-        one.send(other, Lane.MESSAGES, "arrives");
+        other.send(one, Lane.MESSAGES, lost);
 
-        other.awaitReceived("arrives");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> one.transport.counters().bytesIn.get() > heard);
-        one.transport.heal();
+                .until(() -> one.transport.counters().bytesIn.get() > heard + lost.length());
+        CompletableFuture.runAsync(one.transport::heal, one.transport.loop()::execute)
+                .join();
         other.reach(one, "heard");
-        assertThat(one.received).doesNotContain("lost");
+        assertThat(one.received).doesNotContain(lost);
     }
 
     @Test

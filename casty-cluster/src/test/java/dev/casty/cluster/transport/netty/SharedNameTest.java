@@ -99,8 +99,7 @@ class SharedNameTest {
     @Test
     void aNodeOfAnotherClusterBehindTheNameIsSkipped() {
         TestHosts.set("mixed.test", "127.0.0.3", "127.0.0.4");
-        var stranger =
-                TestNode.start(settings -> TransportSettings.builder("another", new NodeAddress("127.0.0.3", port)));
+        var stranger = TestNode.start(settings -> new SettingsBuilder("another", new NodeAddress("127.0.0.3", port)));
         nodes.add(stranger);
 
         reachesOthersThan(node(2), "mixed.test", node(4));

@@ -41,7 +41,7 @@ public final class TestNode implements Transport.Receiver, AutoCloseable {
         return start(settings -> settings);
     }
 
-    public static TestNode start(UnaryOperator<TransportSettings.Builder> changes) {
+    public static TestNode start(UnaryOperator<SettingsBuilder> changes) {
         return new TestNode(changes.apply(settings("test", 0)).build());
     }
 
@@ -58,12 +58,12 @@ public final class TestNode implements Transport.Receiver, AutoCloseable {
         return new TestNode(settings("test", address).build());
     }
 
-    private static TransportSettings.Builder settings(String cluster, int port) {
+    private static SettingsBuilder settings(String cluster, int port) {
         return settings(cluster, new NodeAddress("127.0.0.1", port));
     }
 
-    private static TransportSettings.Builder settings(String cluster, NodeAddress bind) {
-        return TransportSettings.builder(cluster, bind)
+    private static SettingsBuilder settings(String cluster, NodeAddress bind) {
+        return new SettingsBuilder(cluster, bind)
                 .backoff(Duration.ofMillis(5), Duration.ofMillis(100))
                 .handshakes(TIMEOUT, 256);
     }

@@ -10,8 +10,8 @@ import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
+import dev.casty.cluster.transport.netty.SettingsBuilder;
 import dev.casty.cluster.transport.netty.TestNode;
-import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -229,7 +229,7 @@ class TlsTest {
 
     @Test
     void aReachableAddressRequiresTlsOrInsecure() {
-        var everywhere = TransportSettings.builder("test", new NodeAddress("0.0.0.0", 0))
+        var everywhere = new SettingsBuilder("test", new NodeAddress("0.0.0.0", 0))
                 .advertised(new NodeAddress("node.example", 7100));
 
         assertThatThrownBy(() -> NettyTransport.bind(everywhere.build()))
