@@ -15,9 +15,7 @@ public interface HostingStrategy {
     void activate(ShardedName name, ActivationRequest request, Consumer<Outcome> callback);
 
     /** Passes a shard to {@code here} if this node owns it, and otherwise reports a redirect or a reason to retry. */
-    default void access(Shard shard, Consumer<ShardAccess> here, Consumer<Outcome> elsewhere) {
-        elsewhere.accept(new Outcome.RetryLater("this node has no shards"));
-    }
+    void access(Shard shard, Consumer<ShardAccess> here, Consumer<Outcome> elsewhere);
 
     /** Returns whether this node knows for certain that the actor does not exist. */
     default boolean isKnownAbsent(ShardedName name) {

@@ -17,5 +17,5 @@ public interface ShardActors {
     void tombstonePurged(String key);
 
     /** Called before this node takes a shard. Actors of an earlier ownership must not continue under the new one. */
-    default void beforeTaking(Shard shard) {}
+    void beforeTaking(Shard shard);
 }

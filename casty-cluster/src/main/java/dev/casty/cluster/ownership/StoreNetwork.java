@@ -21,9 +21,7 @@ public interface StoreNetwork {
     String nameOf(long store);
 
     /** Returns whether the authority consists of founders rather than an external service. */
-    default boolean hasFounders() {
-        return true;
-    }
+    boolean hasFounders();
 
     /** Returns the name of this node, for log messages. */
     String ownName();

@@ -29,4 +29,9 @@ public record FakeStoreNetwork(Set<Long> liveStores, Set<Long> newStores) implem
     public void askToTake(long store, Shard shard) {
         throw new AssertionError();
     }
+
+    @Override
+    public boolean hasFounders() {
+        return true;
+    }
 }

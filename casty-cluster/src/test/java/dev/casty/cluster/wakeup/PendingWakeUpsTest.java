@@ -6,6 +6,7 @@ import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.HostingStrategy;
+import dev.casty.cluster.hosting.ShardAccess;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.simulated.SimulatedLoop;
@@ -70,6 +71,11 @@ class PendingWakeUpsTest {
 
     private static final class OwnedElsewhere implements HostingStrategy {
         int attempts;
+
+        @Override
+        public void access(Shard shard, Consumer<ShardAccess> here, Consumer<Outcome> elsewhere) {
+            throw new UnsupportedOperationException();
+        }
 
         @Override
         public void activate(ShardedName name, ActivationRequest request, Consumer<Outcome> asker) {

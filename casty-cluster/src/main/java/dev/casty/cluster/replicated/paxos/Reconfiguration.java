@@ -103,31 +103,18 @@ public final class Reconfiguration {
     /**
      * Completes any unfinished change, and then applies another.
      *
+     * @param readInputs reads the registers that the change depends on and reports its success. It is called after the
+     *     configuration was read, so a node that writes such a register and then calls {@link #fence} can't be
+     *     overlooked
      * @param change maps the current configuration to the next, or to itself if nothing should change
      * @param done receives whether the change has taken effect. If not, it may still do so later, and the caller should
      *     retry
      */
-    public void reconfigure(UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
-        reconfigure(onRead -> onRead.accept(true), change, done);
-    }
-
-    /**
-     * Like {@link #reconfigure(UnaryOperator, Consumer)}, for a change that depends on other registers.
-     *
-     * @param readInputs reads those registers and reports its success. It is called after the configuration was
-     *     read, so a node that writes such a register and then calls {@link #fence} can't be overlooked
-     */
     public void reconfigure(
             Consumer<Consumer<Boolean>> readInputs, UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
-        run(
-                (version, current, finished) -> readInputs.accept(succeeded -> {
-                    if (succeeded) {
-                        propose(version, current, change.apply(current), finished);
-                    } else {
-                        finished.accept(false);
-                    }
-                }),
-                done);
+        Step step = (version, current, finished) -> readInputs.accept(
+                ifSucceeded(finished, () -> propose(version, current, change.apply(current), finished)));
+        run(step, done);
     }
 
     /**
@@ -170,13 +157,7 @@ public final class Reconfiguration {
                 settled = stored.config().number();
                 step.start(register.version(), stored.config(), done);
             } else {
-                settle(register.version(), stored.config(), success -> {
-                    if (success) {
-                        read(step, done);
-                    } else {
-                        done.accept(false);
-                    }
-                });
+                settle(register.version(), stored.config(), ifSucceeded(done, () -> read(step, done)));
             }
         });
     }
@@ -201,16 +182,11 @@ public final class Reconfiguration {
     }
 
     private void settle(long version, VoterConfig config, Consumer<Boolean> done) {
-        Consumer<Boolean> reread = success -> {
-            if (success) {
-                write(version, new ConfigRecord(config, true), done, written -> {
-                    settled = config.number();
-                    done.accept(true);
-                });
-            } else {
-                done.accept(false);
-            }
-        };
+        Runnable markSettled = () -> write(version, new ConfigRecord(config, true), done, written -> {
+            settled = config.number();
+            done.accept(true);
+        });
+        var reread = ifSucceeded(done, markSettled);
         var fullScan = newScan(config, config, done, names -> new Rescan(names, reread).readMore());
         fullScan.start(timeoutNanos);
     }
@@ -251,6 +227,17 @@ public final class Reconfiguration {
                 next.accept(register);
             }
         }));
+    }
+
+    /** Returns a callback that continues with {@code next} after a success, and passes a failure to {@code done}. */
+    private static Consumer<Boolean> ifSucceeded(Consumer<Boolean> done, Runnable next) {
+        return succeeded -> {
+            if (succeeded) {
+                next.run();
+            } else {
+                done.accept(false);
+            }
+        };
     }
 
     /** Reads registers with full rounds, a few at a time, so that a majority of the new voters has their values. */

@@ -8,17 +8,11 @@ import java.util.List;
 public interface LargeEntries {
 
     /** Returns whether the node's version accepts these entries, and reports the key if it doesn't. */
-    default boolean canSend(long store, String key, List<Entry> entries) {
-        return true;
-    }
+    boolean canSend(long store, String key, List<Entry> entries);
 
     /** Returns a number that changes while a shard's messages advance behind a large entry, or 0 if none are waiting. */
-    default long sendProgress(long store, Shard shard) {
-        return 0;
-    }
+    long sendProgress(long store, Shard shard);
 
     /** Returns a number that changes while large entries arrive from the node. */
-    default long receiveProgress(long store) {
-        return 0;
-    }
+    long receiveProgress(long store);
 }

@@ -16,6 +16,7 @@ import dev.casty.cluster.ownership.ShardLifecycle;
 import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.replicated.quorum.BackupReplica;
+import dev.casty.cluster.replicated.quorum.NoLargeEntries;
 import dev.casty.cluster.replicated.quorum.ReplicaStore;
 import dev.casty.cluster.replicated.quorum.ReplicationMessage;
 import dev.casty.cluster.shard.Baseline;
@@ -84,6 +85,9 @@ class QuorumOwnershipTest {
 
         @Override
         public void tombstonePurged(String key) {}
+
+        @Override
+        public void beforeTaking(Shard shard) {}
     }
 
     @BeforeEach
@@ -93,7 +97,7 @@ class QuorumOwnershipTest {
         var network = new FakeStoreNetwork(Set.copyOf(ROSTER), Set.of());
         var context = new OwnershipContext(
                 SELF, authority, loop, settings, network, new NoOpCallbacks(), new StartupHold(false));
-        protocol = new QuorumOwnership(context, newStore(), StoreGeneration.NONE, this::send);
+        protocol = new QuorumOwnership(context, newStore(), StoreGeneration.NONE, new Backups());
         owned = protocol.shards();
         owned.roster().bootstrapped(ROSTER);
         owned.lease().acquire();
@@ -104,10 +108,18 @@ class QuorumOwnershipTest {
         return new ReplicaStore(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
     }
 
-    private void send(long store, ReplicationMessage message) {
-        if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
-            loop.execute(() -> backups.get(store)
-                    .received(order, answer -> protocol.received(store, answer), (key, entries) -> true));
+    private final class Backups extends NoLargeEntries implements ReplicaTransport {
+        @Override
+        public void send(long store, ReplicationMessage message) {
+            if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
+                loop.execute(() -> backups.get(store)
+                        .received(order, answer -> protocol.received(store, answer), (key, entries) -> true));
+            }
+        }
+
+        @Override
+        public boolean isCongested(long store, long stateBytes, long bytesBeingRead) {
+            return false;
         }
     }
 

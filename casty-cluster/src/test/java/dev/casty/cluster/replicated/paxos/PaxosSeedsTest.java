@@ -181,6 +181,7 @@ class PaxosSeedsTest {
 
             void reconfigure() {
                 loop.execute(() -> reconfiguration.reconfigure(
+                        onRead -> onRead.accept(true),
                         now -> {
                             var next = another(now);
                             proposed.add(now);

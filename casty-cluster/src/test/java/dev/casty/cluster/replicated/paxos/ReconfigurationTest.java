@@ -55,7 +55,7 @@ class ReconfigurationTest {
 
     private boolean remove(long founder) {
         var outcomes = new ArrayList<Boolean>();
-        reconfiguration.reconfigure(now -> now.without(founder), outcomes::add);
+        reconfiguration.reconfigure(onRead -> onRead.accept(true), now -> now.without(founder), outcomes::add);
         agenda.runUntil(agenda.now() + 10 * SECOND);
         return outcomes.getFirst();
     }

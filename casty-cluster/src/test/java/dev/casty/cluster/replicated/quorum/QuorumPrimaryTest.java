@@ -42,7 +42,7 @@ class QuorumPrimaryTest {
             EPOCH,
             new QuorumPrimary.ReplicaSet(SELF, List.of(SELF, 2L, 3L), List.of(2L, 3L, 4L), Baseline.NONE),
             store,
-            new ReplicaTraffic(new LargeEntries() {}),
+            new ReplicaTraffic(new NoLargeEntries()),
             new QuorumPrimary.Effects() {
                 @Override
                 public void send(long to, ReplicationMessage message) {

@@ -39,7 +39,7 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
             .toList();
 
     private final VirtualScheduler scheduler = new VirtualScheduler();
-    private final ReplicaTraffic traffic = new ReplicaTraffic(WINDOW_BYTES, WINDOW_BYTES, new LargeEntries() {});
+    private final ReplicaTraffic traffic = new ReplicaTraffic(WINDOW_BYTES, WINDOW_BYTES, new NoLargeEntries());
     private final ReplicaStore local = newStore();
     private final Map<Long, Backup> backups = Map.of(FAST, new Backup(FAST), SLOW, new Backup(SLOW));
     private final Map<Shard, QuorumPrimary> primaries = new TreeMap<>();

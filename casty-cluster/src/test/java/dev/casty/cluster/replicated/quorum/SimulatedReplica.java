@@ -49,8 +49,8 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
         backup = new BackupReplica(store);
         // In tiny windows, transfers take turns and backups fall behind all the time.
         traffic = random.nextBoolean()
-                ? new ReplicaTraffic(new LargeEntries() {})
-                : new ReplicaTraffic(1, 1, new LargeEntries() {});
+                ? new ReplicaTraffic(new NoLargeEntries())
+                : new ReplicaTraffic(1, 1, new NoLargeEntries());
         loop.schedule(TICK_NANOS, this::tick);
     }
 

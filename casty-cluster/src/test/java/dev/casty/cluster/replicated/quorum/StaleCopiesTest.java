@@ -44,7 +44,7 @@ class StaleCopiesTest implements QuorumPrimary.Effects {
                     List.of(UP_TO_DATE, LATE, DEAD),
                     new Baseline(5, List.of(UP_TO_DATE, DEAD))),
             store,
-            new ReplicaTraffic(new LargeEntries() {}),
+            new ReplicaTraffic(new NoLargeEntries()),
             this);
 
     @Test
