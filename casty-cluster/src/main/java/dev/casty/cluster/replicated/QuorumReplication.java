@@ -9,9 +9,11 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The replication of {@code QUORUM} and {@code ALL} actors, whose shard's owner sends each change to the replicas. */
@@ -27,14 +29,14 @@ record QuorumReplication(CoordinatedHosting shards, ReplicaStore store) implemen
     }
 
     @Override
-    public void read(String key, ShardedName name, ReadCallback reader) {
+    public void read(String key, ShardedName name, Consumer<Object> onOwned, Consumer<@Nullable Stored> reader) {
         var primary = shards.primary(name.shard());
         var ownership = primary == null ? null : primary.ownershipToken();
         if (primary == null || ownership == null) {
-            reader.onOwnershipLost();
+            reader.accept(null);
         } else {
-            reader.onOwned(ownership);
-            primary.read(key, reader::onState);
+            onOwned.accept(ownership);
+            primary.read(key, reader::accept);
         }
     }
 

@@ -188,19 +188,19 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
     }
 
     @Override
-    public void read(String key, ShardedName name, ReadCallback reader) {
+    public void read(String key, ShardedName name, Consumer<Object> onOwned, Consumer<@Nullable Stored> reader) {
         if (name.isChild()) {
             // Activation only collected the parent's versions. The child may have no state yet.
             collectVersions(key, () -> {
-                reader.onOwned(store.getOrCreate(key).ownership);
-                reader.onState(state(key));
+                onOwned.accept(store.getOrCreate(key).ownership);
+                reader.accept(state(key));
             });
         } else {
             var ownership = ownership(key, name.shard());
             if (ownership != null) {
-                reader.onOwned(ownership);
+                onOwned.accept(ownership);
             }
-            reader.onState(state(key));
+            reader.accept(state(key));
         }
     }
 

@@ -97,20 +97,11 @@ public final class ReplicatedJournal implements StateJournal {
     private CompletableFuture<Stored> readStored(String key) {
         var name = ShardedName.parse(key);
         var read = new CompletableFuture<Stored>();
-        loop.execute(() -> strategies.apply(name).read(key, name, new StateReplication.ReadCallback() {
-            @Override
-            public void onOwned(Object ownership) {
-                recordOwnership(key, name, ownership);
-            }
-
-            @Override
-            public void onState(Stored state) {
-                read.complete(new Stored(state.sequence(), ShardedEntry.unwrap(state.entries())));
-            }
-
-            @Override
-            public void onOwnershipLost() {
+        loop.execute(() -> strategies.apply(name).read(key, name, token -> recordOwnership(key, name, token), state -> {
+            if (state == null) {
                 read.completeExceptionally(StateUnavailableException.of(key, "this node no longer owns its shard"));
+            } else {
+                read.complete(new Stored(state.sequence(), ShardedEntry.unwrap(state.entries())));
             }
         }));
         return read;

@@ -11,6 +11,7 @@ import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,13 @@ public interface StateReplication {
     /** Returns the ownership epoch: 0 if the shard is not owned, empty if the strategy has no epochs. Thread-safe. */
     OptionalLong epoch(Shard shard);
 
-    /** Reads the state of an actor that is being activated. */
-    void read(String key, ShardedName name, ReadCallback callback);
+    /**
+     * Reads the state of an actor that is being activated.
+     *
+     * @param onOwned receives the ownership token, before the state
+     * @param reader receives the state, or null if this node no longer owns it
+     */
+    void read(String key, ShardedName name, Consumer<Object> onOwned, Consumer<@Nullable Stored> reader);
 
     /** Reads the entries of this node's replica, if it has one, without owning the actor. */
     CompletableFuture<List<Entry>> peek(ShardedName name);
@@ -56,15 +62,4 @@ public interface StateReplication {
             @Nullable Object ownership,
             @Nullable VersionedState merged,
             Receipt receipt) {}
-
-    /** A callback for reading a state. */
-    interface ReadCallback {
-        /** Receives the ownership token, before the state. */
-        void onOwned(Object ownership);
-
-        void onState(Stored state);
-
-        /** Reports that this node no longer owns the state. */
-        void onOwnershipLost();
-    }
 }

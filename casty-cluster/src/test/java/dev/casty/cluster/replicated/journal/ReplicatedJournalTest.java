@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedJournalTest {
@@ -69,9 +71,9 @@ class ReplicatedJournalTest {
         }
 
         @Override
-        public void read(String key, ShardedName name, ReadCallback reader) {
-            reader.onOwned(ownership);
-            reader.onState(new Stored(entries.size(), entries));
+        public void read(String key, ShardedName name, Consumer<Object> onOwned, Consumer<@Nullable Stored> reader) {
+            onOwned.accept(ownership);
+            reader.accept(new Stored(entries.size(), entries));
         }
 
         @Override
