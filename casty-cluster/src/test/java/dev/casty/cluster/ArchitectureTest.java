@@ -194,6 +194,7 @@ class ArchitectureTest {
                             "authority",
                             "directory",
                             "hosting",
+                            "messaging",
                             "ownership",
                             "replicated.eventual",
                             "replicated.journal",

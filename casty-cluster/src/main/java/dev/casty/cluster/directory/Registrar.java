@@ -4,7 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.TargetContext;

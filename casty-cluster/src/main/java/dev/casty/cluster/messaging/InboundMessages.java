@@ -367,7 +367,7 @@ public final class InboundMessages {
 
     private String pathOf(ActorAddress address) {
         if (address instanceof ActorAddress.Named named) {
-            return NamedPaths.of(named.name());
+            return ActorPaths.pathOf(named.name());
         }
         var cell = actors.find(address);
         var byPath = actors.exportedPath(address);

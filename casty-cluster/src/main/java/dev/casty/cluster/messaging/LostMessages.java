@@ -23,7 +23,7 @@ public record LostMessages(Addresses addresses, HostedSystem events) {
         if (kind == ItemKind.TELL || kind == ItemKind.KEYED_TELL) {
             var to = ActorAddress.read(item);
             var path = switch (to) {
-                case ActorAddress.Named named -> NamedPaths.of(named.name());
+                case ActorAddress.Named named -> ActorPaths.pathOf(named.name());
                 case ActorAddress.Exported exported ->
                     Objects.requireNonNullElse(link.recentPaths().find(exported), "an actor") + " on "
                             + link.peer().address();

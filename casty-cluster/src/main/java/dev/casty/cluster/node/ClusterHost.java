@@ -5,7 +5,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.link.Capability;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.RefCodec;

@@ -2,7 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.readmodel.keys.StoredKeys;

@@ -7,7 +7,7 @@ import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ShardAccess;
 import dev.casty.cluster.hosting.ShardedEntry;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardServices;

@@ -4,7 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.shard.Shard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;

@@ -2,9 +2,9 @@ package dev.casty.cluster.offline;
 
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.replicated.eventual.VersionStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
-import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharedjournal.SharedStateStore;

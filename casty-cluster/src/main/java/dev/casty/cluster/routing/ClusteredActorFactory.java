@@ -2,6 +2,7 @@ package dev.casty.cluster.routing;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedSystem;

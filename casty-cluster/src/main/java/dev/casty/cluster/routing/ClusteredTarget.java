@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.runtime.actor.host.ActorEndpoint;

@@ -9,6 +9,7 @@ import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.PinnedActor;

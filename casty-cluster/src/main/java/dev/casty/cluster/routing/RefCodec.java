@@ -4,7 +4,9 @@ import dev.casty.ActorRef;
 import dev.casty.Recipient;
 import dev.casty.ReplyTo;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.ExportTable;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.RemoteAsker;
@@ -34,18 +36,15 @@ import org.jspecify.annotations.Nullable;
  * Serializes actor refs and reply handles in a cluster. A clustered actor is written as its name. Any other actor is
  * written as its node, its export number and its path, which is the only part that outlives the process. A pending ask
  * is written as its node and export number.
+ *
+ * @param targets supplied lazily, because the targets in turn depend on the codec
  */
-public final class RefCodec implements Addresses, ExceptionTypes.Source {
+public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier<NamedTargets> targets, Use use)
+        implements Addresses, ExceptionTypes.Source {
     private static final int ACTOR_PARTS = 5;
     private static final int ASKER_PARTS = 4;
     /** The size of a ref to an unnamed actor, as written by a standalone system. */
     private static final int LOCAL_PARTS = 2;
-
-    private final Peer self;
-    private final ExportTable exports;
-    private final TypeIndex types;
-    private final Supplier<NamedTargets> targets;
-    private final Use use;
 
     /** The context in which refs are serialized. */
     public enum Use {
@@ -56,15 +55,6 @@ public final class RefCodec implements Addresses, ExceptionTypes.Source {
         SHARDED_STATES,
         /** Like those states, but read only by this node, whose address may have changed by then. */
         OWN_STATES
-    }
-
-    /** Creates a codec. The targets are supplied lazily, because they in turn depend on the codec. */
-    public RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier<NamedTargets> targets, Use use) {
-        this.self = self;
-        this.exports = exports;
-        this.types = types;
-        this.targets = targets;
-        this.use = use;
     }
 
     @Override
@@ -147,7 +137,7 @@ public final class RefCodec implements Addresses, ExceptionTypes.Source {
                 : new RemoteTarget(
                         context,
                         context.links().to(peer),
-                        number,
+                        new ActorAddress.Exported(number),
                         path,
                         MessageTable.of(type),
                         type.standsFor().durable());

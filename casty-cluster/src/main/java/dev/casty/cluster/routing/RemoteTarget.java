@@ -6,6 +6,7 @@ import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.runtime.actor.host.ActorEndpoint;
@@ -22,35 +23,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The local proxy for one incarnation of a non-clustered actor on another node, addressed by its export number there.
  */
-public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
-    private final TargetContext context;
-    private final PeerLink link;
-    private final ActorAddress.Exported address;
-    private final String path;
-    private final MessageTable table;
-    private final boolean isDurable;
-
-    RemoteTarget(
-            TargetContext context, PeerLink link, long number, String path, MessageTable table, boolean isDurable) {
-        this.context = context;
-        this.link = link;
-        address = new ActorAddress.Exported(number);
-        this.path = path;
-        this.table = table;
-        this.isDurable = isDurable;
-    }
+public record RemoteTarget(
+        TargetContext context,
+        PeerLink link,
+        ActorAddress.Exported address,
+        String path,
+        MessageTable table,
+        boolean isDurable)
+        implements Target, ActorEndpoint, Watchable {
 
     /** Stops the actor. Thread-safe. */
     public void stop() {
         link.send(out -> address.write(out.writeByte(ItemKind.STOP)));
-    }
-
-    PeerLink link() {
-        return link;
-    }
-
-    ActorAddress.Exported address() {
-        return address;
     }
 
     @Override
@@ -94,19 +78,9 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
     }
 
     @Override
-    public String path() {
-        return path;
-    }
-
-    @Override
     public boolean hasLastingPath() {
         int belowScope = ActorPaths.isClusterPath(path) ? path.indexOf('/') + 1 : 0;
         return path.indexOf("/$", belowScope) < 0;
-    }
-
-    @Override
-    public boolean isDurable() {
-        return isDurable;
     }
 
     @Override

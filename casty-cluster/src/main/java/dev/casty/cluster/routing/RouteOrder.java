@@ -3,6 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.AskException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.ReplyOrder;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.Watcher;

@@ -3,7 +3,7 @@ package dev.casty.cluster.sharding;
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;

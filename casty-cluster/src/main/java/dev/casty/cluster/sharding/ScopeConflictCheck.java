@@ -6,7 +6,7 @@ import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.shard.ShardedName;

@@ -1,4 +1,4 @@
-package dev.casty.cluster.routing;
+package dev.casty.cluster.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package dev.casty.cluster.routing;
+package dev.casty.cluster.messaging;
 
-import dev.casty.cluster.messaging.NamedPaths;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.spi.ActorType;
@@ -11,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between the names and the paths of clustered actors. */
 public final class ActorPaths {
-    private static final String PREFIX = NamedPaths.PREFIX;
+    /** The path prefix that is reserved for clustered actors without a shard. */
+    private static final String PREFIX = "cluster:/";
 
     private ActorPaths() {}
 
     public static String pathOf(String name) {
-        return NamedPaths.of(name);
+        return ShardedName.isKey(name) ? name : PREFIX + name;
     }
 
     /** Returns the cluster-wide name for a path, or null if the path is not that of a top-level clustered actor. */
