@@ -53,13 +53,11 @@ public final class LeaseMonitor {
     /** Watches a lease term, revokes it if it is not renewed, and reports the outcome. */
     public void revokeIfExpired(long store, long term, Consumer<LeaseStatus> callback) {
         var leaseTerm = new LeaseTerm(store, term);
-        var known = waiting.get(leaseTerm);
-        if (known != null) {
-            known.add(callback);
-            return;
+        var callbacks = waiting.computeIfAbsent(leaseTerm, any -> new ArrayList<>());
+        callbacks.add(callback);
+        if (callbacks.size() == 1) {
+            read(leaseTerm);
         }
-        waiting.put(leaseTerm, new ArrayList<>(List.of(callback)));
-        read(leaseTerm);
     }
 
     /** Revokes a store's current lease term if it is not renewed. */

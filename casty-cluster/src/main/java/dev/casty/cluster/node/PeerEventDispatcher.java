@@ -22,14 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Passes frames from other nodes, connection events and membership changes to the components that they concern. Runs on
  * the event loop.
  */
-final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listener, MembershipView.Listener {
-    private final NodeComponents wiring;
-    private final Consumer<MembershipChange> listener;
-
-    PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> listener) {
-        this.wiring = wiring;
-        this.listener = listener;
-    }
+record PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> listener)
+        implements Transport.Receiver, PeerLinks.Listener, MembershipView.Listener {
 
     // ---- incoming frames
 

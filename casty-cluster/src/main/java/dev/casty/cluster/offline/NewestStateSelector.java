@@ -41,7 +41,7 @@ final class NewestStateSelector {
                 .<Function<String, Stored>>map(each -> each::read)
                 .toList());
         // A journal can't be read while it is being iterated, so the baselines are read in advance.
-        shardsWithReplicas(journals).forEach(stale::prepare);
+        shardsWithReplicas(journals).forEach(stale::assignmentOf);
     }
 
     private static Set<Shard> shardsWithReplicas(List<StoredStates> journals) {

@@ -35,12 +35,7 @@ final class StaleReplicaDetector {
         storageIds = journals.stream().map(StorageId::read).toList();
     }
 
-    /** Reads a shard's baseline now, so that {@link #judge} doesn't have to. */
-    void prepare(Shard shard) {
-        assignmentOf(shard);
-    }
-
-    /** Returns the newest assignment that the journals have accepted for a shard. */
+    /** Returns the newest assignment that the journals have accepted for a shard, and caches it. */
     ShardAssignment assignmentOf(Shard shard) {
         return assignments.computeIfAbsent(
                 shard, any -> ShardAssignment.of(Acceptor.highestAccepted(journals, ShardAssignment.register(shard))));

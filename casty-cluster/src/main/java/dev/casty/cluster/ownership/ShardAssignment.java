@@ -86,12 +86,12 @@ public record ShardAssignment(
         Primitives.writeVarint(out, epoch);
         out.writeLong(owner);
         Primitives.writeVarint(out, leaseTerm);
-        writeStores(out, replicas);
-        writeStores(out, previousReplicas);
+        Primitives.writeLongs(out, replicas);
+        Primitives.writeLongs(out, previousReplicas);
         out.writeBoolean(opened);
         if (!baseline.equals(Baseline.NONE)) {
             Primitives.writeVarint(out, baseline.epoch());
-            writeStores(out, baseline.stores());
+            Primitives.writeLongs(out, baseline.stores());
         }
         return ByteBufUtil.getBytes(out);
     }
@@ -109,11 +109,6 @@ public record ShardAssignment(
                 readStores(in),
                 Primitives.readByte(in) != 0,
                 in.isReadable() ? new Baseline(Primitives.readVarint(in), readStores(in)) : Baseline.NONE);
-    }
-
-    private static void writeStores(ByteBuf out, List<Long> stores) {
-        out.writeByte(stores.size());
-        stores.forEach(out::writeLong);
     }
 
     private static List<Long> readStores(ByteBuf in) {

@@ -80,9 +80,9 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
 
     public void write(ByteBuf out) {
         Primitives.writeVarint(out, number);
-        writeStores(out, initialVoters);
+        Primitives.writeLongs(out, initialVoters);
         out.writeByte(targetSize);
-        writeStores(out, voters);
+        Primitives.writeLongs(out, voters);
     }
 
     /** Reads a configuration from untrusted input. */
@@ -96,11 +96,6 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
                     + voters.size() + " with a target size of " + targetSize);
         }
         return new VoterConfig(number, initialVoters, targetSize, voters);
-    }
-
-    public static void writeStores(ByteBuf out, List<Long> stores) {
-        out.writeByte(stores.size());
-        stores.forEach(out::writeLong);
     }
 
     public static List<Long> readStores(ByteBuf in) {

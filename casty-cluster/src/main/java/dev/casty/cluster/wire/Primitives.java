@@ -72,6 +72,12 @@ public final class Primitives {
         return in.readLong();
     }
 
+    /** Writes a count of one byte, followed by the numbers. */
+    public static void writeLongs(ByteBuf out, List<Long> numbers) {
+        out.writeByte(numbers.size());
+        numbers.forEach(out::writeLong);
+    }
+
     public static int readByte(ByteBuf in) {
         if (!in.isReadable()) {
             throw new MalformedException("expected a byte, found the end of the input");

@@ -36,7 +36,7 @@ public record BootstrapMessage(
             Primitives.writeString(out, each.host());
             Primitives.writeVarint(out, each.port());
         }
-        VoterConfig.writeStores(out, agreedVoters);
+        Primitives.writeLongs(out, agreedVoters);
     }
 
     /** Reads a message from untrusted input. */

@@ -3,6 +3,7 @@ package dev.casty.cluster.replicated.paxos;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.storage.journal.CallbackReceipt;
@@ -261,7 +262,7 @@ public final class VoterBootstrap {
     private void write(List<Long> agreed, boolean isCommitted) {
         writing = true;
         var out = Unpooled.buffer().writeBoolean(isCommitted);
-        VoterConfig.writeStores(out, agreed);
+        Primitives.writeLongs(out, agreed);
         var receipt = new CallbackReceipt(() -> loop.execute(() -> onWritten(agreed, isCommitted)), cause -> {
             loop.execute(() -> warn("Failed to store the initial founders in the journal; retrying: "
                     + cause.getMessage() + ". The cluster can't form until that succeeds. Check the disk"));
