@@ -44,7 +44,7 @@ public final class ProjectionValidator {
         return List.of(Violation.about(
                         Code.UNUSED_PARTITIONS,
                         declaration,
-                        "runs as one partition, because it has several emitters and no" + " partition key")
+                        "runs as one partition, because it has several emitters and no partition key")
                 .help(
                         "name the key that related events share, as in partitionBy = \"customer\",",
                         "or use partitionBy = Projection.EMITTER if the events of different actors are independent"));

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a batch that writes queryable states. Batches without such states leave it out. */
-public final class StateRows {
+public record StateRows(String sql, @Nullable QueryableStates keys) {
     /** Common table expressions that depend on {@code batch}. A state without a type is deleted. */
     private static final String WRITTEN = """
         , shown AS MATERIALIZED (
@@ -26,14 +26,6 @@ public final class StateRows {
     static final StateRows NONE = new StateRows("", null);
     static final StateRows WITHOUT_KEYS = new StateRows(WRITTEN.formatted("", "", "", ""), null);
 
-    private final String sql;
-    private final @Nullable QueryableStates keys;
-
-    private StateRows(String sql, @Nullable QueryableStates keys) {
-        this.sql = sql;
-        this.keys = keys;
-    }
-
     /** Returns the variant that also writes the {@link KeyColumn}. */
     static StateRows withKeys(QueryableStates states) {
         return new StateRows(
@@ -42,13 +34,9 @@ public final class StateRows {
                 states);
     }
 
-    String sql() {
-        return sql;
-    }
-
     /** Adds the parameters of {@link #sql}. */
     void addParameters(List<EntryRun> runs, List<Object> parameters) {
-        if (this == NONE) {
+        if (sql.isEmpty()) {
             return;
         }
         var changed = runs.stream().filter(EntryRun::changesQueryableState).toList();

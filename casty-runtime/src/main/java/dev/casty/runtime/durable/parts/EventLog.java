@@ -287,9 +287,7 @@ public final class EventLog implements StatePart {
             }
         }
         if (!addedRecords.isEmpty()) {
-            unlogged = unlogged.isEmpty()
-                    ? List.copyOf(addedRecords)
-                    : Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
+            unlogged = Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
         }
         clearChange();
     }
