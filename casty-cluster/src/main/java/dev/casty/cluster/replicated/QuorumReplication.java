@@ -36,7 +36,7 @@ record QuorumReplication(CoordinatedHosting shards, ReplicaStore store) implemen
             reader.accept(null);
         } else {
             onOwned.accept(ownership);
-            primary.read(key, reader::accept);
+            primary.read(key, state -> reader.accept(state));
         }
     }
 

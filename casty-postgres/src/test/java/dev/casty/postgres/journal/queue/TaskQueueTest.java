@@ -7,6 +7,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TaskQueueTest {
+    private record Sized(long bytes) implements QueuedTask {}
+
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final TaskQueue<QueuedTask> queue = new TaskQueue<>(10, 10);
@@ -21,10 +23,10 @@ class TaskQueueTest {
 
     @Test
     void theTaskThatReachesTheAwaitedSizeEndsTheWait() throws InterruptedException {
-        queue.submit(() -> 1);
+        queue.submit(new Sized(1));
         var waiter = waitingFor(2);
 
-        queue.submit(() -> 1);
+        queue.submit(new Sized(1));
 
         assertThat(waiter.join(LIMIT)).isTrue();
     }
