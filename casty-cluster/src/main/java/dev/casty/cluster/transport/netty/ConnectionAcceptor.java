@@ -36,8 +36,7 @@ final class ConnectionAcceptor {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new UncheckedIOException(
-                    settings.name() + " cannot listen at " + settings.bind()
-                            + ": use an address of this machine and a free port",
+                    "casty cannot listen at " + settings.bind() + ": use an address of this machine and a free port",
                     new IOException(bound.cause()));
         }
         return bound.channel();
@@ -47,7 +46,7 @@ final class ConnectionAcceptor {
     static void requireLoopback(TransportSettings settings) {
         var address = socketAddress(settings);
         if (!address.isUnresolved() && !address.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind()
+            throw new IllegalArgumentException("casty would listen at " + settings.bind()
                     + ", which other machines can reach: use a shared journal, configure certificates with tls(...),"
                     + " or call insecure() if the network is trusted");
         }

@@ -64,7 +64,7 @@ public final class NettyTransport implements Transport {
         threads = new MultiThreadIoEventLoopGroup(1, this::newThread, newHandler());
         eventLoop = threads.next();
         loop = new NettyLoop(eventLoop);
-        blockingTasks = BlockingTasks.of(settings.name() + "-io-errand", BLOCKING_THREADS);
+        blockingTasks = BlockingTasks.of("casty-io-errand", BLOCKING_THREADS);
         threads.terminationFuture().addListener(ended -> {
             blockingTasks.shutdownNow();
             if (tls != null) {
@@ -87,7 +87,7 @@ public final class NettyTransport implements Transport {
 
     /** Netty keeps its per-thread buffer caches in threads of this class. */
     private Thread newThread(Runnable task) {
-        var thread = new FastThreadLocalThread(task, settings.name() + "-io");
+        var thread = new FastThreadLocalThread(task, "casty-io");
         thread.setDaemon(true);
         return thread;
     }
@@ -107,9 +107,9 @@ public final class NettyTransport implements Transport {
             }
             case TransportSecurity.Insecure none -> new NettyTransport(settings, null);
             case TransportSecurity.MutualTls files ->
-                new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), files));
+                new NettyTransport(settings, Tls.of(TransportSettings.NAME, settings.maxHandshakes(), files));
             case TransportSecurity.Pinned pinned ->
-                new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), pinned));
+                new NettyTransport(settings, Tls.of(TransportSettings.NAME, settings.maxHandshakes(), pinned));
         };
     }
 
@@ -134,7 +134,7 @@ public final class NettyTransport implements Transport {
     private TransportContext running() {
         var started = running;
         if (started == null) {
-            throw new IllegalStateException("the transport of " + settings.name() + " has not been started");
+            throw new IllegalStateException("the transport of casty has not been started");
         }
         return started;
     }
@@ -165,7 +165,7 @@ public final class NettyTransport implements Transport {
     @Override
     public void start(Peer self, Receiver receiver) {
         if (running != null) {
-            throw new IllegalStateException("the transport of " + settings.name() + " has already been started");
+            throw new IllegalStateException("the transport of casty has already been started");
         }
         var context =
                 new TransportContext(settings, eventLoop, loop, blockingTasks, tls, counters, identity, self, receiver);

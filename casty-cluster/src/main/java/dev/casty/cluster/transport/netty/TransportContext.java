@@ -56,7 +56,7 @@ final class TransportContext {
         this.self = self;
         this.receiver = receiver;
         this.loop = loop;
-        complaints = new RateLimitedLog(settings.name());
+        complaints = new RateLimitedLog(TransportSettings.NAME);
         admitted = new AcceptedConnections(settings.maxNodesPerHost());
     }
 
@@ -94,7 +94,7 @@ final class TransportContext {
             LOG.error(
                     "{}: failed to handle a network event; the connection stays open."
                             + " Report this as a bug in Casty",
-                    settings.name(),
+                    TransportSettings.NAME,
                     e);
         }
     }

@@ -10,7 +10,6 @@ import java.util.Set;
 /**
  * The addresses, timeouts, limits and security mode of a node's TCP transport. {@link #of} supplies defaults.
  *
- * @param name the node's name in thread names and logs
  * @param bind the address to listen on; port 0 lets the operating system choose
  * @param advertised the address that peers dial; port 0 means the bound port
  * @param clusterId 1 to 255 bytes; nodes with another id are refused
@@ -30,7 +29,6 @@ import java.util.Set;
  * @param security the security mode
  */
 public record TransportSettings(
-        String name,
         NodeAddress bind,
         NodeAddress advertised,
         String clusterId,
@@ -41,6 +39,8 @@ public record TransportSettings(
         Duration maxBackoff,
         Duration idleTimeout,
         TransportSecurity security) {
+    /** Stands for the node in logs. */
+    static final String NAME = "casty";
 
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
 
@@ -75,7 +75,6 @@ public record TransportSettings(
     public static TransportSettings of(
             String clusterId, NodeAddress bind, NodeAddress advertised, TransportSecurity security) {
         return new TransportSettings(
-                "casty",
                 bind,
                 advertised,
                 clusterId,

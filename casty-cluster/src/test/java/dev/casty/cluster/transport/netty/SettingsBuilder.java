@@ -71,7 +71,6 @@ public final class SettingsBuilder {
 
     public TransportSettings build() {
         return new TransportSettings(
-                DEFAULTS.name(),
                 bind,
                 advertised,
                 clusterId,
