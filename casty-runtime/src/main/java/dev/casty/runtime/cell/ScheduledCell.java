@@ -316,11 +316,12 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
             handleSystemMail();
             // A system message that a hook sent to its own actor, such as a stop, precedes the next message.
             while (remaining > 0 && systemMail == null && state == CellState.RUNNING) {
-                boolean external = hasCold() && isNextExternal();
+                boolean hasCold = hasCold(); // read once too
+                boolean external = hasCold && isNextExternal();
                 var element = external ? pollExternal() : peek();
                 if (element == null) {
                     break;
-                } else if (hasCold() && putBackUntilReady(element, external)) {
+                } else if (hasCold && putBackUntilReady(element, external)) {
                     isHeldUp = true;
                     break;
                 }
