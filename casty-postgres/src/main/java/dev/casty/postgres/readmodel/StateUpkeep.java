@@ -4,7 +4,6 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.RegistryTable;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.runtime.durable.spec.TypeIndex;

@@ -1,5 +1,9 @@
-package dev.casty.postgres.database;
+package dev.casty.postgres.readmodel;
 
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Migrator;
+import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 
 /** The table {@code casty_view} for a program without views, which uses it if it can but runs without it. */
