@@ -148,7 +148,7 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- For the five tests that docs/guide/testing.md compares. -->
+    <!-- For the five tests that docs/decisions/build.md compares. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed_2.13</artifactId>

@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.carts;
 
+import dev.casty.benchmarks.subject.Subject;
 import java.time.Duration;
 
 /** The access patterns, which {@link CartTraffic} generates. */
@@ -26,5 +27,9 @@ public enum CartLoad {
     /** Returns the time that is added to each round trip to the database. */
     Duration roundTrip() {
         return Duration.ofMillis(this == DISTANT ? 1 : 0);
+    }
+
+    boolean appliesTo(Subject subject) {
+        return this != DISTANT || subject.usesDatabase();
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Collects the results of {@link CartsBenchmark} and formats them as Markdown. */
+/** Collects the results of {@link CartsBenchmark} and formats a summary for the page and the details as CSV. */
 final class CartTables {
     private static final String STARTUP = "startup";
     private static final String DATABASE_MICROS = "database-micros";
@@ -57,30 +57,32 @@ final class CartTables {
         return rounds.computeIfAbsent(cell, any -> new ForkResults());
     }
 
-    @Override
-    public String toString() {
-        var warmUp = """
-            ### Warm-up
-
-            Average calls per second after a new JVM has served its first read, under a mix of all loads. Each row is a single start.
-
-            """ + warmUpTable();
-        return loads.isEmpty()
-                ? warmUp
-                : table("Calls per second", this::throughput) + "\n### The database's CPU time\n\n"
-                        + table("Microseconds per call", this::databaseCpu) + "\n### Latency\n\n"
-                        + table("p99 latency, ms", this::latency) + "\n" + warmUp;
+    String markdown() {
+        return loads.isEmpty() ? warmUpTable().toString() : summary() + "\n" + warmUpTable();
     }
 
-    private Table table(String title, Function<Cell, String> format) {
-        var table = new Table(row(title, CartLoad::title));
+    private Table summary() {
+        var table = new Table(row("Calls per second", CartLoad::title));
         for (var subject : subjects) {
-            for (var lookup : Lookup.of(subject)) {
-                var label = subject.title() + (lookup == Lookup.BY_NAME ? ", by name" : "");
-                table.row(row(label, load -> format.apply(new Cell(subject, lookup, load))));
+            table.row(row(
+                    subject.title(),
+                    load -> load.appliesTo(subject) ? throughput(new Cell(subject, Lookup.BY_KEY, load)) : ""));
+        }
+        return table.withoutRanges();
+    }
+
+    String csv() {
+        var table = new Table(List.of("Load", "Subject", "Calls per second", "p99, ms", "Database CPU, µs"));
+        for (var load : loads) {
+            for (var subject : subjects.stream().filter(load::appliesTo).toList()) {
+                for (var lookup : Lookup.of(subject)) {
+                    var cell = new Cell(subject, lookup, load);
+                    var label = subject.title() + (lookup == Lookup.BY_NAME ? ", by name" : "");
+                    table.row(List.of(load.title(), label, throughput(cell), latency(cell), databaseCpu(cell)));
+                }
             }
         }
-        return table;
+        return loads.isEmpty() ? "" : table.csv();
     }
 
     private List<String> row(String label, Function<CartLoad, String> cell) {
@@ -92,7 +94,7 @@ final class CartTables {
     }
 
     private String databaseCpu(Cell cell) {
-        return compared(cell, DATABASE_MICROS, NumberFormats::digits);
+        return cell.subject.usesDatabase() ? compared(cell, DATABASE_MICROS, NumberFormats::digits) : "";
     }
 
     private String compared(Cell cell, String reading, DoubleFunction<String> format) {
@@ -105,9 +107,9 @@ final class CartTables {
     }
 
     private Table warmUpTable() {
-        var headings = new ArrayList<>(List.of("After a start", "Ready after, s"));
-        CartsFork.FIRST_SECONDS.forEach(seconds -> headings.add("First " + seconds + " s"));
-        headings.add("Warm-up, s");
+        var headings = new ArrayList<>(List.of("Warm-up under a mix of loads", "Ready after, s"));
+        CartsFork.FIRST_SECONDS.forEach(seconds -> headings.add("Rate in the first " + seconds + " s"));
+        headings.add("Warm after, s");
         var table = new Table(headings);
         for (var subject : subjects) {
             var row = new ArrayList<>(List.of(subject.title(), warmUps.cell(subject, STARTUP, NumberFormats::digits)));

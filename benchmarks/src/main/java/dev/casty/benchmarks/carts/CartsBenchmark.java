@@ -82,11 +82,12 @@ public final class CartsBenchmark {
             }
             audit(classPath);
             var background = NumberFormats.spread(backgroundCores, NumberFormats::digits);
-            return findings.appendTo(
-                    tables
+            var section = findings.appendTo(
+                    tables.markdown()
                             + "\nThe database was %s. Just before a measurement, it and the idle JVMs used %s cores.\n"
                                     .formatted(server, background),
                     Audit.VERIFIED);
+            return section.withDetails(tables.csv());
         } finally {
             running.values().forEach(each -> each.jvm.close());
             Folders.delete(folder);
@@ -139,7 +140,7 @@ public final class CartsBenchmark {
     }
 
     private void measureRounds(Subject subject, CartLoad load, Database database) {
-        if (load == CartLoad.DISTANT && !subject.usesDatabase()) {
+        if (!load.appliesTo(subject)) {
             return;
         }
         for (var lookup : Lookup.of(subject)) {

@@ -60,12 +60,11 @@ public final class Harness {
                 System.out.println("Written to " + page.file());
             }
             if (!section.csv().isEmpty()) {
-                var name = part.id() + ".csv";
-                Files.writeString(
-                        page == null
-                                ? Folders.output().resolve(name)
-                                : page.file().resolveSibling(name),
-                        section.csv());
+                var folder = page == null
+                        ? Folders.output()
+                        : Files.createDirectories(page.file().resolveSibling("results"));
+                System.out.println(
+                        "Details are in " + Files.writeString(folder.resolve(part.id() + ".csv"), section.csv()));
             }
             if (section.failures() > 0) {
                 failed.add(part.id());

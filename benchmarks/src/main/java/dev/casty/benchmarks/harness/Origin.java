@@ -34,10 +34,11 @@ record Origin(LocalDate date, String conditions) {
         return "Measured on " + date + " " + conditions + ".\n";
     }
 
-    /** Ignores changes to Markdown files, because a run itself modifies the page. */
+    /** Ignores changes to Markdown files and results, because a run itself modifies them. */
     private static String commit(Path checkout) throws InterruptedException {
         try {
-            var changes = git(checkout, "status", "--porcelain", "--", ":/", ":(top,exclude)*.md");
+            var changes = git(
+                    checkout, "status", "--porcelain", "--", ":/", ":(top,exclude)*.md", ":(top,exclude)docs/results");
             return "commit `" + git(checkout, "rev-parse", "--short=8", "HEAD") + "`"
                     + (changes.isEmpty() ? "" : " with uncommitted changes");
         } catch (IOException e) {

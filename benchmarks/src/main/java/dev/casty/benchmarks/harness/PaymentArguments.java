@@ -23,7 +23,7 @@ final class PaymentArguments {
         --callers LIST    64 by default
         --accounts LIST   10000 by default
         --round-trip LIST milliseconds added to each round trip to the database; 0 by default
-        --warm-up N       the most seconds to wait for the JIT compiler, per JVM and load; 150 by default
+        --warm-up N       the most seconds to wait for the JIT compiler, per JVM and load; 300 by default
         --lead-in N       the most seconds to wait for late bookkeeping, per turn; 90 by default
         --then            begins another selection for the same JVMs, with the six options above and --subject
         --rounds N        bursts per result; 3 by default
@@ -40,9 +40,7 @@ final class PaymentArguments {
     static final Set<String> OWN = union(OF_SELECTION, "--rounds", "--burst", "--release", "--jvm", "--stored-ids");
 
     private static final List<String> FURTHER_SELECTIONS_ON_PAGE = List.of(
-            "--payment deposit,atomic --callers 1,8",
-            "--payment atomic --callers 8,64 --round-trip 1",
-            "--payment transfer,atomic --accounts 1000000");
+            "--payment atomic --callers 1,8", "--payment atomic --round-trip 1", "--payment atomic --accounts 1000000");
 
     private PaymentArguments() {}
 
@@ -74,7 +72,7 @@ final class PaymentArguments {
     }
 
     private static List<PaymentCase> cases(Arguments selection, List<Subject> subjects, boolean quick) {
-        int warmUp = selection.number("--warm-up", 1, quick ? 1 : 150);
+        int warmUp = selection.number("--warm-up", 1, quick ? 1 : 300);
         int leadIn = selection.number("--lead-in", 0, quick ? 1 : PaymentCase.FULL_LEAD_IN_SECONDS);
         var cases = new ArrayList<PaymentCase>();
         for (int accounts : selection.numbers("--accounts", 2, PaymentOptions.usualAccounts(quick))) {

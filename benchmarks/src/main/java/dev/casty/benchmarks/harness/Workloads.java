@@ -41,9 +41,8 @@ final class Workloads {
             var unit = workload.unit() + (workload == Workload.IDLE ? "" : "/s");
             table.row(row(workload.title(), unit, peer -> cell(workload, peer)));
         }
-        return new Section(
-                table.toString(),
-                results.values().stream().mapToInt(Results::failures).sum());
+        return Section.summarizing(
+                table, results.values().stream().mapToInt(Results::failures).sum());
     }
 
     private Results<Peer> of(Workload workload) {

@@ -51,6 +51,11 @@ public final class NumberFormats {
         return format.apply(spread.median()) + range + (spread.isSettled() ? "" : " †");
     }
 
+    /** Removes the range that {@link #spread} has put into a cell. */
+    static String withoutRange(String cell) {
+        return cell.replaceAll(" \\([-\\d. kM]+ to [-\\d. kM]+\\)", "");
+    }
+
     /** Like {@link #spread}, but starts with the ratio of the median to the baseline's, if there is one. */
     public static String compared(Spread spread, Spread baseline, DoubleFunction<String> format) {
         if (spread == baseline || spread.isEmpty() || baseline.isEmpty() || baseline.median() == 0) {

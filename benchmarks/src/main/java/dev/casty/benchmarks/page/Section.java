@@ -12,4 +12,14 @@ public record Section(String markdown, int failures, String csv) {
     public Section(String markdown, int failures) {
         this(markdown, failures, "");
     }
+
+    /** Creates a section that shows a table's medians, and has the whole table as its details. */
+    public static Section summarizing(Table table, int failures) {
+        return new Section(table.withoutRanges().toString(), failures, table.csv());
+    }
+
+    /** Returns a copy with these details. */
+    public Section withDetails(String newCsv) {
+        return new Section(markdown, failures, newCsv);
+    }
 }

@@ -20,11 +20,22 @@ public final class Table {
         rows.add(List.copyOf(cells));
     }
 
-    /** Returns the table as comma-separated values. */
+    /** Returns a copy whose cells have only their medians and ratios. */
+    public Table withoutRanges() {
+        var copy = new Table(rows.getFirst());
+        rows.stream()
+                .skip(1)
+                .forEach(cells ->
+                        copy.row(cells.stream().map(NumberFormats::withoutRange).toList()));
+        return copy;
+    }
+
+    /** Returns the table as comma-separated values, without Markdown's emphasis. */
     public String csv() {
         return rows.stream()
-                .map(cells ->
-                        cells.stream().map(each -> each.replace("\"", "\"\"")).collect(joining("\",\"", "\"", "\"\n")))
+                .map(cells -> cells.stream()
+                        .map(each -> each.replace("**", "").replace("\"", "\"\""))
+                        .collect(joining("\",\"", "\"", "\"\n")))
                 .collect(joining());
     }
 

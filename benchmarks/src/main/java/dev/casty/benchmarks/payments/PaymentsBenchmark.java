@@ -58,7 +58,7 @@ public final class PaymentsBenchmark {
             var section = findings.appendTo(
                     tables.markdown() + "\nThe database was " + database.describe("shared_buffers") + ".\n",
                     "every balance was right after each load, as was a sample after a restart");
-            return new Section(section.markdown(), section.failures(), tables.csv());
+            return section.withDetails(tables.csv());
         } finally {
             running.forEach(Contestant::close);
             Folders.delete(folder);

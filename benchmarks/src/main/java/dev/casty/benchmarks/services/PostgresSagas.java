@@ -19,6 +19,8 @@ final class PostgresSagas {
     /** A batch of DBOS takes about a second, and the JIT compiler needs many batches. */
     private static final int TIME_FACTOR = 4;
 
+    private static final int WARM_UP_FACTOR = 20;
+
     private final ActorSystem system;
     private long started;
 
@@ -77,7 +79,7 @@ final class PostgresSagas {
 
     static Timing longer(Timing timing) {
         return new Timing(
-                timing.warmUp().multipliedBy(TIME_FACTOR),
+                timing.warmUp().multipliedBy(WARM_UP_FACTOR),
                 timing.iterations(),
                 timing.iteration().multipliedBy(TIME_FACTOR));
     }

@@ -31,7 +31,7 @@ public record ServiceForks(Plan plan, Path disk) {
                 results.add(subject, outcome);
             }
         }
-        return new Section(markdown(results), results.failures());
+        return Section.summarizing(table(results), results.failures());
     }
 
     private Outcome run(ServiceSubject subject, String name) throws IOException, InterruptedException {
@@ -52,7 +52,7 @@ public record ServiceForks(Plan plan, Path disk) {
         }
     }
 
-    private static String markdown(Results<ServiceSubject> results) {
+    private static Table table(Results<ServiceSubject> results) {
         var table = new Table(List.of("Operation", "Unit", "Cost", "Baseline", "Baseline's cost", "Ratio"));
         for (var each : ServiceSubject.values()) {
             table.row(List.of(
@@ -63,6 +63,6 @@ public record ServiceForks(Plan plan, Path disk) {
                     results.cell(each, AlternatingRounds.BASELINE, each::format),
                     results.cell(each, AlternatingRounds.RATIO, NumberFormats::ratio)));
         }
-        return table.toString();
+        return table;
     }
 }

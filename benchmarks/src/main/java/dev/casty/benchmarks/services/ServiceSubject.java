@@ -74,7 +74,7 @@ enum ServiceSubject {
     private static void compareWithAsk(
             Function<LocalAccounts, Integer> subject, int inFlight, Path folder, Timing timing) throws Exception {
         try (var accounts = new LocalAccounts(folder, inFlight)) {
-            new AlternatingRounds(timing.withWarmUpFactor(2), System::nanoTime)
+            new AlternatingRounds(timing.withWarmUpFactor(10), System::nanoTime)
                     .compare(() -> subject.apply(accounts), accounts::askPlainly);
         }
     }
