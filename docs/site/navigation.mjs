@@ -3,7 +3,7 @@ import fs from "node:fs";
 import path from "node:path/posix";
 
 const INDEX = "docs/guide/index.md";
-const PROJECT = ["CHANGELOG.md", "docs/decisions/README.md", "CONTRIBUTING.md", "SECURITY.md"];
+const PROJECT = ["samples/README.md", "CHANGELOG.md", "docs/decisions/README.md", "CONTRIBUTING.md", "SECURITY.md"];
 /** Pages that have the other pages of a folder nested under them. */
 const PARENTS = { "docs/errors/README.md": "docs/errors", "docs/decisions/README.md": "docs/decisions", "CONTRIBUTING.md": "docs/contributing" };
 

@@ -57,6 +57,13 @@ function links(page, files, prefix) {
 function content(file) {
   const text = fs.readFileSync(file, "utf8");
   if (text.includes("\0")) return "This is a binary file.\n";
+  if (file.startsWith("docs/results/")) return table(text);
   const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, each) => (each.length > longest.length ? each : longest), "``") + "`";
   return `${fence}${LANGUAGES[path.extname(file)] ?? "text"}\n${text.replace(REGION_MARK, "").trimEnd()}\n${fence}\n`;
+}
+
+/** Renders benchmark results, which are CSV files with every cell in quotes. */
+function table(csv) {
+  const [headings, ...rows] = csv.trimEnd().split("\n").map((line) => line.slice(1, -1).split('","'));
+  return [headings, headings.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |\n`).join("");
 }

@@ -16,7 +16,7 @@ const target = process.argv[2];
 const files = execFileSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], { encoding: "utf8", maxBuffer: 1 << 26 })
   .split("\0")
   .filter((file) => fs.existsSync(file));
-const pages = files.filter((file) => /^(docs\/.*|[^/]*)\.md$/.test(file));
+const pages = files.filter((file) => /^(docs\/.*|samples\/README|[^/]*)\.md$/.test(file));
 const sources = new SourcePages(files, write);
 const javadoc = javadocPages();
 
