@@ -38,7 +38,8 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Returns the child with this name, spawning it from {@code spec} if it doesn't exist. Does not block; the child
-     * starts asynchronously. A child is supervised by this actor, and stops when this actor stops or restarts.
+     * starts asynchronously. With {@code -Acasty.defaults=2} or later, a durable actor's child starts only when the
+     * handler's messages are sent. A child is supervised by this actor, and stops when this actor stops or restarts.
      *
      * @param name 1 to 255 characters; must not contain {@code /} or start with {@code $}
      * @throws IllegalArgumentException if the name is invalid or belongs to a child of another class, if a
@@ -90,10 +91,11 @@ public interface ActorContext<R extends ActorRef> {
      * go first. It can be combined with {@link #deleteState}.
      *
      * <ul>
-     *   <li>Earlier entries, the events kept for readers and outdated SQL rows are removed.
+     *   <li>Earlier entries, the events kept for readers and outdated SQL rows are removed. Stored fields that the
+     *       class lacks are kept, unless they are {@code @Sensitive} or {@code @Dropped}.
      *   <li>Stored replies are removed. A repeated {@code once} request fails with a {@link NoReplyException}, and doesn't run.
      *   <li>Logged events lose their {@code @Sensitive} components, which projections then see as null, zero or empty.
-     *   <li>A dead letter loses those components too, or its whole message if it has none.
+     *   <li>A dead letter loses those components too. If it has none, it is kept whole until it is resent or dropped.
      *   <li>Pending deliveries, calls, stashed messages and reminders are still carried out, and removed within seconds afterward.
      * </ul>
      *
@@ -176,8 +178,8 @@ public interface ActorContext<R extends ActorRef> {
      * receiver processes it exactly once, and any other receiver at least once. Deliveries to one receiver are handled
      * in order, so a delivery that keeps failing delays the later ones.
      *
-     * <p>A failed attempt is retried with exponential backoff until it succeeds. Without {@code -Acasty.defaults}, a
-     * durable receiver gets three attempts, after which the message stays in the sender's state as a
+     * <p>A failed attempt is retried with exponential backoff until it succeeds. Without {@code -Acasty.defaults=2} or
+     * later, a durable receiver gets three attempts, after which the message stays in the sender's state as a
      * {@linkplain SystemEvent.DeadLetter dead letter}. {@link dev.casty.annotation.Retry} overrides both defaults.
      *
      * <p>If a non-durable receiver returns a message that this actor accepts, directly or as a {@code CompletionStage},
@@ -186,7 +188,8 @@ public interface ActorContext<R extends ActorRef> {
      *
      * <p>An actor takes no messages while it has more than 10,000 pending deliveries, or more than 16 MiB of them. If
      * none of them completes for a second, it processes the messages that are then in its mailbox, so that actors that
-     * deliver to each other can't deadlock.
+     * deliver to each other can't deadlock. With {@code -Acasty.defaults=2} or later, {@code send} throws a
+     * {@link MailboxFullException} once the backlog behind a failing delivery takes a sixteenth of the heap.
      *
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
@@ -330,12 +333,15 @@ public interface ActorContext<R extends ActorRef> {
     /**
      * Runs a callback on this actor when {@code stage} completes. The actor handles other messages in the meantime. It
      * then calls {@code done} with its own ref and the result, or {@code failed} with its own ref and the exception.
-     * The callback runs on the actor's thread like a handler, and the actor fails if it throws.
+     * The callback runs on the actor's thread like a handler, and the actor fails if it throws. With
+     * {@code -Acasty.defaults=2} or later, rolling a durable handler back also cancels its callbacks, except that those
+     * of an ask which has already been sent may still run.
      *
      * <p>If the actor has restarted in the meantime, the callback still runs, after the messages that arrived earlier.
      * It then refers to the old instance, so have it send a message to the ref rather than modify a field. In a durable
      * actor, such a callback sees the current state in the old instance's fields. If it modifies one of them, the
      * change would be lost, so its replies and messages are rejected and a {@link SystemEvent.HookFailed} is published.
+     * Don't capture a collection from a field either, because a rollback replaces it.
      */
     <T extends @Nullable Object> void pipeToSelf(
             CompletionStage<T> stage, BiConsumer<R, T> done, BiConsumer<R, Throwable> failed);
@@ -353,13 +359,13 @@ public interface ActorContext<R extends ActorRef> {
      * Rejects the current message from a {@code void} handler, without failing the actor. The ask fails with an
      * {@link ActorFailedException} that has this cause, whatever its reply type is. If the message was sent with
      * {@code send}, nothing happens. A refused delivery, reply or reminder is not retried, and is reported as a dead
-     * letter.
+     * letter. Events and compensations are retried.
      *
      * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped, and a message that
      * was sent becomes a dead letter.
      *
      * <p>With {@code -Acasty.defaults=2} or later, a durable actor is rolled back when the handler returns, as if it
-     * had thrown a refusal. Any other actor keeps the handler's changes.
+     * had thrown a refusal, and the dead letter is kept. Any other actor keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */

@@ -246,9 +246,10 @@ public interface ActorSystem extends AutoCloseable {
          * JVM share a third of the maximum heap. {@code Long.MAX_VALUE} turns the budget off.
          *
          * <p>When the budget is nearly full, the least recently used actors are passivated before their idle time, and
-         * activations wait if that doesn't keep up. An actor stays in memory if it has work that prevents any
-         * passivation, or an idle time of more than 10 minutes. {@link ActorSystem#health} warns if such actors fill
-         * the budget.
+         * activations wait if that doesn't keep up. Actors with unfinished work stay in memory, and those with an
+         * {@code @OnStop} hook or an idle time of more than 10 minutes leave only as a last resort.
+         * {@link ActorSystem#health} warns if such actors fill the budget. The budget shrinks while the heap stays
+         * nearly full.
          *
          * @throws IllegalArgumentException if {@code bytes} is not positive
          * @since 0.1.0

@@ -1,12 +1,12 @@
 package dev.casty;
 
 /**
- * Thrown when a message is rejected or dropped because the actor's bounded mailbox is full. With
- * {@link Mailbox.WhenFull#FAIL}, {@code send} and {@code ask} throw it. With {@link Mailbox.WhenFull#DROP_OLDEST}, a
- * dropped ask fails with it. With {@link Mailbox.WhenFull#BLOCK}, it is thrown only if the sender is interrupted, or if
- * waiting would deadlock. With version 3 of the defaults, an ask also fails with it if a durable actor is overloaded.
+ * Thrown when a message is rejected or dropped because of a {@linkplain Mailbox.WhenFull full mailbox} or another
+ * limit, such as that on an actor's request ids. With {@code -Acasty.defaults=3}, an overloaded durable actor also
+ * sheds asks and {@code once} requests with it.
  *
- * <p>The message was not handled, so it is safe to retry later.
+ * <p>This attempt was not handled, so it is safe to retry later. Keep the id of a {@code once} request, because an
+ * earlier attempt may have succeeded.
  *
  * @since 0.1.0
  */

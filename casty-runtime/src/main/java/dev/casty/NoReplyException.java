@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * indicates a bug in that handler, which the exception's message names. It is also thrown for a repeated {@code once}
  * request whose reply is no longer stored. If that request was refused or failed, the cause is its exception.
  *
- * <p>Don't retry: the message has been handled, so a retry would repeat the work and fail again.
+ * <p>Don't retry: the message may have been handled, so a retry without the same id could repeat the work.
  *
  * @since 0.1.0
  */

@@ -13,8 +13,9 @@ package dev.casty;
  */
 public interface ReplyTo<R> extends Recipient<R> {
     /**
-     * Fails the ask with an {@link ActorFailedException} that has this cause, or with the cause itself if the asked actor
-     * declares it as a refusal. The actor itself does not fail.
+     * Fails the ask with an {@link ActorFailedException} that has this cause, or with the cause itself if the asked
+     * actor declares it as a refusal. The actor itself does not fail. With {@code -Acasty.defaults=2} or later, a
+     * durable handler that fails its own message before it returns is rolled back.
      */
     void fail(Throwable cause);
 }

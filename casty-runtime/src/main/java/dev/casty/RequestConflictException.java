@@ -1,8 +1,9 @@
 package dev.casty;
 
 /**
- * Thrown when a {@code once} request reuses the id of an earlier request with a different message. The message was not
- * handled. Don't retry with the same id: it indicates a bug in the client that chose it.
+ * Thrown when a {@code once} request reuses the id of an earlier request with a different message, or when a repeated
+ * transaction makes other asks or ends differently. The message was not handled. A retry fails again. Find out what the
+ * earlier request has done before you use a new id.
  *
  * @since 0.1.0
  */

@@ -17,8 +17,8 @@ public sealed interface Result<R extends @Nullable Object> {
     record Done<R extends @Nullable Object>(R reply) implements Result<R> {}
 
     /**
-     * The receiver has called {@code ctx.refuse} or {@code ReplyTo.fail}, or has thrown an exception that its
-     * {@code @Retry} annotation excludes from retries.
+     * The receiver has called {@code ctx.refuse} or {@code ReplyTo.fail}, or has thrown a declared refusal or an
+     * exception that its {@code @Retry} annotation excludes from retries.
      *
      * @param reason the exception's message, or the name of its class if it has none
      */
@@ -27,7 +27,7 @@ public sealed interface Result<R extends @Nullable Object> {
     /**
      * No reply arrived before the deadline, or the receiver will never give one. The call may or may not take effect. A
      * durable receiver never handles it after a later delivery or call from the same sender, so it is safe to deliver a
-     * compensation.
+     * compensation, which must cope with a call that never took effect.
      */
     record Unknown<R extends @Nullable Object>() implements Result<R> {}
 }

@@ -15,8 +15,8 @@ import java.util.Objects;
  *
  * @param strategy the action to take when the actor fails
  * @param maxRestarts the maximum number of restarts within the window; must not be negative. A failure beyond the limit
- *     stops the actor. A value above 1,000 means no limit. Restarts caused by a failed delivery, reply or reminder
- *     don't count
+ *     stops the actor. A value above 1,000 means no limit. Restarts caused by a failed delivery, reply, reminder or
+ *     {@code once} request don't count
  * @param within the sliding window in which restarts are counted; must be positive
  * @param initialBackoff the delay before the first restart; zero disables backoff
  * @param maxBackoff the maximum delay, including jitter; must be at least {@code initialBackoff}

@@ -37,11 +37,12 @@ public @interface Actor {
      * The exceptions with which the actor's handlers refuse a message. Each must be unchecked and serializable, and
      * stands for its subclasses too.
      *
-     * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and supervision is
-     * not involved. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
-     * actor throws a refusal, its changes and effects are rolled back. If there was anything to undo, an instance with
-     * unpersisted fields is then replaced, as in a restart. Any other actor has no committed state to return to, so it
-     * must refuse before it changes anything.
+     * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and supervision is not
+     * involved. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
+     * actor throws a refusal, its changes and effects are rolled back. A blocking ask, the messages sent before it and
+     * a call to another system stay done. The instance is kept, unless it may hold derived state because it has a
+     * {@link SaveState} method or unpersisted fields other than constructor arguments. Any other actor has no committed
+     * state to return to, so it must refuse before it changes anything.
      *
      * <p>An exception from a hook, a continuation or an {@code @OnResult} method is always a failure.
      */

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a step of a {@link Saga} that waits for the message which the method takes. A message that arrives early is stored until then,
- * and one that arrives late is refused. If the method calls {@code ctx.refuse}, the saga keeps waiting; if it throws a
- * {@code StepRefusedException}, the saga is undone.
+ * Marks a step of a {@link Saga} that waits for the message which the method takes. A message that arrives early is
+ * stored until then, and one that arrives late is refused. If the method refuses the message, the saga keeps waiting.
+ * If it throws a {@code StepRefusedException}, its changes are committed and the saga is undone.
  *
  * <p>If the method throws anything else, a delivered message is retried without a limit, unless the method's {@link Retry} sets one.
  *

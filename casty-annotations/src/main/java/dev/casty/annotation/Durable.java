@@ -26,7 +26,11 @@ import java.lang.annotation.Target;
  *
  * <p>The state is stored in the system's journal under the actor's path, so a durable actor needs a name and a system
  * with a journal. The changes of one handler are committed atomically, and are rolled back if the handler fails.
- * Replies and outgoing messages are held until the changes that precede them are durable.
+ * Replies and outgoing messages are held until the changes that precede them are durable. A blocking ask releases the
+ * handler's earlier sends before its change is committed.
+ *
+ * <p>Keep side effects out of the constructor, because Casty may create additional instances to examine the initial
+ * values.
  *
  * @since 0.1.0
  */

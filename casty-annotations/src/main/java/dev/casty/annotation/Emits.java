@@ -31,10 +31,10 @@ public @interface Emits {
     int keep() default 1_000;
 
     /**
-     * The followers: {@link Keyed} actor classes to which the events are delivered, in order, and retried until they are
-     * handled. A durable follower processes each event exactly once, and a non-durable one at least once. The retries
-     * continue after a stash. They end only if a durable follower refuses the event or deletes its state while the event
-     * is stashed, or if an operator drops it.
+     * The followers: {@link Keyed} actor classes to which the events are delivered, in order, and retried until they
+     * are handled. A durable follower processes each event exactly once, and a non-durable one at least once. A refused
+     * event is retried too. If a follower deletes its state while an event is stashed, that event is kept as a dead
+     * letter.
      *
      * <p>For each event class, a follower must have a handler for that class or for {@code Emitted<E>}, or list the class
      * in {@link Ignores}. Each part of the follower's key is the event's component with the same name and type, or else

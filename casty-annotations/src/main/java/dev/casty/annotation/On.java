@@ -23,9 +23,9 @@ import java.lang.annotation.Target;
  *       any time and from any thread.
  * </ul>
  *
- * <p>A handler may block, which delays only its own actor, and may throw any exception. An exception fails the ask and
- * is passed to {@linkplain Supervised supervision}. A delivery or a reminder whose handler fails is retried; see
- * {@link Retry}.
+ * <p>A handler may block, which delays only its own actor, and may throw any exception. An exception fails the ask and,
+ * unless it is a {@linkplain Actor#refusals refusal}, is passed to {@linkplain Supervised supervision}. A delivery or a
+ * reminder whose handler fails is retried; see {@link Retry}.
  *
  * @since 0.1.0
  */

@@ -11,8 +11,8 @@ import java.lang.annotation.Target;
  * method may take the generated context as a parameter.
  *
  * <p>The hook also runs before a restart, unless the actor has a {@link PreRestart} hook. It does not run if the
- * process is killed. If it throws, the exception is reported as a {@code SystemEvent.HookFailed} and the actor still
- * stops.
+ * process is killed, or if another process has changed the actor's state during a handover. If it throws, the exception
+ * is reported as a {@code SystemEvent.HookFailed} and the actor still stops.
  *
  * @since 0.1.0
  */

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a lifecycle hook that runs on the old instance before a restart, instead of {@link OnStop}. The actor's
- * children have already stopped.
+ * children have already stopped. It also runs if another process has changed the actor's state during a handover, and
+ * the fields are then outdated.
  *
  * <p>The method may take the {@code Throwable} that caused the restart, the failed message as an {@code Object}, and
  * the generated context, in any order. The message is null if the restart was not caused by a message, for example if a

@@ -12,14 +12,21 @@ import java.lang.annotation.Target;
  * <pre>{@code
  * @On
  * @Retry(initialBackoff = "1s", timeLimit = "1h", abortOn = CardDeclined.class)
- * Receipt charge(Charge order) { ... }
+ * Receipt charge(Charge order, GatewayContext ctx) {
+ *     return bank.charge(ctx.deliveryId().orElseThrow(), order); // the id is the idempotency key
+ * }
  * }</pre>
  *
  * <p>The policy applies when the message arrives as a delivery ({@code deliverTo}), as the reply to a delivery, or from
  * a reminder. A plain {@code send} or {@code ask} is never retried.
  *
+ * <p>Each attempt repeats the handler's external calls and asks. Give an external service an idempotency key, and
+ * change durable actors with {@code ctx.deliverTo} or {@code ctx.call}. With {@code -Acasty.defaults=3}, a plain ask
+ * that would change one fails the attempt; older versions only report it.
+ *
  * <p>An attempt fails if the handler throws, if the {@code CompletionStage} that it returns fails, or if the current
- * behavior has no handler for the message. An unreachable receiver or a full mailbox only causes backoff and does not
+ * behavior has no handler for the message. However, if a durable handler's stage fails after it was returned, the
+ * change stays committed and is not retried. An unreachable receiver or a full mailbox only causes backoff and does not
  * use up an attempt. Backoff is exponential, with jitter. After the last attempt, the message is dead-lettered.
  * Attempts are counted in memory, so the count starts again after a process restart or a failover.
  *
@@ -43,7 +50,8 @@ import java.lang.annotation.Target;
  *
  * <p>The values are stored with each delivery, call and one-shot reminder when it is committed, so a changed annotation
  * applies only to new ones. The running code decides which exceptions {@link #abortOn} covers, and how the ticks of a
- * repeating reminder are retried. Events and compensations use only the backoff, and are never given up.
+ * repeating reminder are retried. Events and compensations use only the backoff, and are never given up. Calls ignore
+ * the limits on attempts and time.
  *
  * <p>Durations are written as in {@link Supervised#within}, for example {@code "500ms"} or {@code "1m30s"}. The
  * compiler checks all values.

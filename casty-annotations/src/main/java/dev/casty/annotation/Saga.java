@@ -27,9 +27,10 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The class must be {@link Keyed} and must not be final. The processor generates a durable actor that extends it,
- * {@code TripSaga}, with the usual {@code TripRef} and {@code TripContext}. The class may therefore have anything that a
- * {@link Durable} actor has, except behaviors. Its fields are its state, and nothing is replayed. A saga that has ended is
- * deleted after its {@link RequestRetention}.
+ * {@code TripSaga}, with the usual {@code TripRef} and {@code TripContext}. The class may therefore have anything that
+ * a {@link Durable} actor has, except behaviors. Its fields are its state, and nothing is replayed. A saga that has
+ * ended is deleted after its {@link RequestRetention}. The same start message then runs it again, so the retention must
+ * outlast the clients' retries.
  *
  * @since 0.1.0
  */

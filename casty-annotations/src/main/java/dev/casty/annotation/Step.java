@@ -9,10 +9,11 @@ import java.lang.annotation.Target;
 /**
  * Marks a step of a {@link Saga}. The method may take a {@code StepId}, the saga's context and {@link Provided} parameters.
  *
- * <p>A step starts once its predecessor is committed. It runs at least once, and its changes are committed once. If it throws, it is
- * retried with the backoff of its {@link Retry}. If it throws a {@code StepRefusedException}, a {@linkplain Saga#refusals refusal} or an
- * exception in {@link Retry#abortOn}, the attempt is rolled back and the saga is undone. That includes this step if an earlier attempt may
- * have had an external effect.
+ * <p>A step starts once its predecessor is committed. It runs at least once, so give an external service the
+ * {@code StepId} as its idempotency key. Its changes are committed once. If it throws, it is retried with the backoff
+ * of its {@link Retry}. If it throws a {@code StepRefusedException}, a {@linkplain Saga#refusals refusal} or an
+ * exception in {@link Retry#abortOn}, the attempt is rolled back and the saga is undone, unless it may be past its
+ * {@link #pointOfNoReturn}. This step is undone too if an earlier attempt may have had an external effect.
  *
  * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done. It is
  * itself undone unless all were refused or withdrawn.

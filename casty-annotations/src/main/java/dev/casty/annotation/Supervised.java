@@ -22,19 +22,22 @@ public @interface Supervised {
 
     /**
      * The maximum number of restarts {@link #within} the window; must not be negative. A failure beyond the limit stops
-     * the actor. A value above 1,000 means no limit. Restarts caused by a failed delivery, reply or reminder don't
-     * count, because the {@linkplain Retry retry policy} governs those.
+     * the actor. A value above 1,000 means no limit. Restarts caused by a failed delivery, reply, reminder or
+     * {@code once} request don't count.
      */
     int maxRestarts() default 3;
 
     /**
      * The sliding window in which restarts are counted; must be positive. A duration is a number followed by
-     * {@code ms}, {@code s}, {@code m} or {@code h}, such as {@code "500ms"} or {@code "60s"}. Units can be combined,
-     * largest first, as in {@code "1m30s"}. An invalid duration is a compile error.
+     * {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}, such as {@code "500ms"} or {@code "60s"}. Units can be
+     * combined, largest first, as in {@code "1m30s"}. An invalid duration is a compile error.
      */
     String within() default "60s";
 
-    /** The delay before each restart. There is none by default. */
+    /**
+     * The delay before each restart. There is none by default. With {@code -Acasty.defaults=2} or later, a durable
+     * actor skips it after a failed delivery, reply or reminder.
+     */
     Backoff backoff() default @Backoff(initial = "0ms", max = "0ms");
 
     /** Which of this actor's children are restarted when one of them restarts after a failure. */

@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *     24 h by default. The two sides of a longer partition stay separate until they are given seeds again. A longer
  *     time costs memory and an occasional message
  * @param maxMessageBytes the maximum size of a message between nodes, in bytes; 1 KiB to 64 MiB, 4 MiB by default. Must
- *     be the same on all nodes. Large messages delay the messages queued after them
+ *     be the same on all nodes. It doesn't limit replicated states, unless a node runs Preview 5 or earlier. Large
+ *     messages delay the messages queued after them
  * @param founders the voting members, which decide by majority which node owns replicated state. List one to five, in
  *     the same order on all nodes, each by any name that resolves to that node only. Defaults to the first five
  *     {@code seeds}, if there are at least two. Without founders, actors can't use {@code QUORUM} or {@code ALL}; a

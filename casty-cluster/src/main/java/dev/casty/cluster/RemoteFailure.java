@@ -10,8 +10,9 @@ import java.util.Map;
  *
  * <p>Common JDK exceptions and Casty's own are serializable, and keep their class. So are the application's exceptions,
  * if the annotation processor finds them and can reconstruct them. It finds them in the {@code throws} clauses of the
- * actor's methods and in {@code throw new} statements in the actor's source file, and can reconstruct an exception if a
- * constructor takes all its fields. {@code @EncodedBy} names a codec for any other exception.
+ * actor's methods and in {@code throw new} statements in the actor's source file and the files that it refers to, and
+ * can reconstruct an exception if a constructor takes all its fields. {@code @EncodedBy} names a codec for any other
+ * exception.
  *
  * <p>Whether a retry is safe depends on the ask failure that has this cause, and on the original exception.
  *

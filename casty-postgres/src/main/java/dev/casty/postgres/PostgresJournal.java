@@ -175,8 +175,10 @@ public final class PostgresJournal implements SharedJournal {
      * second process is refused. It has no effect in a cluster.
      *
      * <p>While they overlap, the instances take turns at the journal, and messages to durable actors wait for their
-     * instance's turn, usually for less than 200 ms. An actor that the other instance has changed restarts from the stored
-     * state. Actors that are not durable, and limits, exist once in each instance.
+     * instance's turn. The newest instance does the background work, such as stored deliveries. An actor that the other
+     * instance has changed restarts from the stored state. Actors that are not durable, and limits, exist once in each
+     * instance. An instance that can't reach the database stops answering from memory after a second, even if it runs
+     * alone.
      */
     public PostgresJournal handover(boolean isAllowed) {
         return new PostgresJournal(database, lease, migrates, readers, isAllowed);

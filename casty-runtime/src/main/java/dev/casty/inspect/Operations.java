@@ -45,10 +45,11 @@ public interface Operations {
     }
 
     /**
-     * Applies an action to each effect that matches a filter and that the action {@linkplain RepairAction#appliesTo
-     * applies to}. The future completes when the changes are durable, which may be before a resent message is handled.
-     * The work is done in paced batches, and canceling the future ends it after the current batch. It is safe to repeat
-     * an interrupted repair.
+     * Applies an action to each effect that matches a filter and that the action
+     * {@linkplain RepairAction#appliesTo applies to}. The future completes when the changes are durable, which may be
+     * before a resent message is handled. The work is done in paced batches, and canceling the future ends it after the
+     * current batch. It is safe to repeat an interrupted repair, except that {@code FIRE} needs a filter with the same
+     * id, or it may fire the next tick too.
      *
      * @param progress receives the totals after each batch
      * @throws IllegalArgumentException if the action is {@code DROP} and the filter has neither a status nor an id,

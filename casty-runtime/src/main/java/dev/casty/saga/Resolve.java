@@ -12,7 +12,10 @@ import java.util.Objects;
 public record Resolve(String step, Action action) {
     /** The decisions. */
     public enum Action {
-        /** Runs the step or its undo method again. If some of its calls were done, only the refused ones are repeated. */
+        /**
+         * Runs the step or its undo method again. If it has made calls, only the refused ones are repeated, and none if
+         * a result is unknown.
+         */
         RETRY,
         /** Continues as if the step or its undo method had succeeded. The operator does the remaining work by hand. */
         SKIP,

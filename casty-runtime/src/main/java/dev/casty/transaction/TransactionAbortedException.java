@@ -4,8 +4,8 @@ import dev.casty.AskException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a transaction has changed nothing, so that it is safe to run again. If a handler has failed, its exception is the
- * cause.
+ * Thrown if this run of a transaction has changed nothing. An earlier run with the same id may have been committed, so
+ * always retry with that id. If a handler has failed, its exception is the cause.
  *
  * @since 0.1.0
  */
@@ -20,7 +20,10 @@ public final class TransactionAbortedException extends AskException {
         this.isTemporary = isTemporary;
     }
 
-    /** Returns whether the reason was a timeout, a failover or the storage, so that the same transaction may succeed later. */
+    /**
+     * Returns whether the reason was a timeout, overload, a failover or the storage, so that the same transaction may
+     * succeed later.
+     */
     public boolean isTemporary() {
         return isTemporary;
     }

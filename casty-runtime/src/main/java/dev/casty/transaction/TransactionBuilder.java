@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The participants and settings of a transaction. Immutable and thread-safe. Do not implement this interface yourself.
  *
  * <pre>{@code
- * system.transaction(payer, payee).once(requestId).run(tx -> {
+ * system.transaction(payer, payee).once(payerId + "/" + requestId).run(tx -> {
  *     payer.within(tx).ask(new Debit(100)); // may throw InsufficientFunds
  *     payee.within(tx).ask(new Credit(100));
  * });
@@ -22,11 +22,15 @@ public interface TransactionBuilder {
     int MAX_PARTICIPANTS = 100;
 
     /**
-     * Makes the transaction idempotent. A repetition runs the block against the stored replies and changes nothing, and a
-     * refusal is repeated too. The transaction is also retried through a failover until its timeout, so the block must
-     * depend only on its inputs and on the replies.
+     * Makes the transaction idempotent. A repetition runs the block against the stored replies and changes nothing, and
+     * a refusal is repeated too. The transaction is also retried through a failover until its timeout, so the block
+     * must depend only on its inputs and on the replies.
      *
-     * @param id 1 to 256 characters. Each participant remembers it like the id of a {@code once} request
+     * <p>Only the participants remember the id, for their {@code @RequestRetention}, so a retry must name the same
+     * participants. A projection or a handler that Casty may repeat needs an id to change anything.
+     *
+     * @param id 1 to 256 characters. It must be unique among the {@code once} requests of all participants, so prefix a
+     *     client's key with the user's id
      * @throws dev.casty.InvalidKeyException if the id is invalid
      */
     TransactionBuilder once(String id);
@@ -46,9 +50,10 @@ public interface TransactionBuilder {
      *
      * <p>A query on the block's thread (a view, {@code find}, {@code all} or {@code history}) first holds all
      * participants. It sees everything that they have committed, but not this transaction's changes. Other actors may
-     * change at any time.
+     * change at any time. Your own SQL may miss a participant's queued commit, unless the block calls {@code find}
+     * first.
      *
-     * @throws TransactionAbortedException if nothing has changed, for any other reason
+     * @throws TransactionAbortedException if this run has changed nothing, for any other reason
      * @throws TransactionInDoubtException if the transaction may have been committed. No other exception leaves that open
      * @throws dev.casty.RequestConflictException if the id belongs to a transaction with other asks
      * @throws dev.casty.NoReplyException if the id has been used, but a reply has been erased or discarded

@@ -4,8 +4,9 @@ import dev.casty.AskException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a transaction's commit got no response. All participants have changed, or none has. To find out which, repeat a
- * transaction that uses {@link TransactionBuilder#once} with the same id.
+ * Thrown if a transaction's commit got no response. All participants have changed, or none has. To find out which,
+ * repeat a transaction that uses {@link TransactionBuilder#once} with the same id and participants. Repeating one
+ * without an id may apply it twice.
  *
  * @since 0.1.0
  */

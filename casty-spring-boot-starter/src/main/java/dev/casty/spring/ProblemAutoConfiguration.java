@@ -15,9 +15,10 @@ import org.springframework.web.reactive.HandlerAdapter;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Auto-configuration that turns a failed ask in Spring MVC or WebFlux into a problem details response (RFC 9457).
- * Where the response has an {@code outcome} property, it tells the client whether to retry: {@code not done} means that
- * a retry is safe, and {@code unknown} that it is safe only if the request is idempotent.
+ * Auto-configuration that turns a failed ask in Spring MVC or WebFlux into a problem details response (RFC 9457). Where
+ * the response has an {@code outcome} property, it tells the client whether to retry: {@code not done} means that a
+ * retry is safe, and {@code unknown} that it is safe only if the request is idempotent. In both cases, the client must
+ * keep its idempotency key.
  *
  * <p>The response reveals neither the actor's name nor the exception, unless the handler's exception declares its own
  * status with {@code @ResponseStatus} or {@code ErrorResponse}. The application's own {@code @ExceptionHandler} methods
