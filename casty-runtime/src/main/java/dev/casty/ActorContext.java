@@ -12,11 +12,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An actor's interface to the runtime, which gives it access to its own ref, children, timers and behaviors. Handlers
- * and hooks declare a parameter of the generated subtype, such as {@code CartContext}. The subtype adds the methods
- * that depend on the actor's own messages and behaviors: {@code schedule}, {@code tick}, {@code watch},
- * {@code watchRecipient}, {@code receiveTimeout}, {@code become} and {@code replace}, and for a durable actor
- * {@code remind} and {@code remindEvery}.
+ * An actor's interface to the runtime. Handlers and hooks declare a parameter of the generated subtype, such as
+ * {@code CartContext}. The subtype adds the methods that depend on the actor's own messages and behaviors:
+ * {@code schedule}, {@code tick}, {@code watch}, {@code watchRecipient}, {@code receiveTimeout}, {@code become} and
+ * {@code replace}, and for a durable actor {@code remind} and {@code remindEvery}.
  *
  * <p>A context may be used only on the actor's own thread, while one of its handlers or hooks is running. On any other
  * thread, every method except {@link #self}, {@link #system} and {@link #clock} throws {@link IllegalStateException}.
@@ -74,7 +73,7 @@ public interface ActorContext<R extends ActorRef> {
      *
      * <p>The fields, behaviors and reminders are removed, and stashed messages become dead letters. Pending deliveries,
      * including those of this handler, are still completed, and a delivery that this actor has processed never reaches
-     * a later actor of the same name. For that purpose a small tombstone may stay in the journal for a while.
+     * a later actor of the same name. A small tombstone may stay in the journal for a while.
      *
      * <p>The handler's replies and messages are held until the deletion is durable. If the deletion can't be written,
      * the ask fails and the state remains. Later changes, including those of {@code @OnStop}, are not written. The next
@@ -115,7 +114,7 @@ public interface ActorContext<R extends ActorRef> {
      * this node owns it.
      *
      * <p>Send the token with each write, and have the external system reject any token lower than the highest it has
-     * seen. A paused node that hasn't noticed a failover then can't overwrite the new owner's data.
+     * seen.
      *
      * @return the token, which is at least 1
      * @throws IllegalStateException if another node now owns the actor, or if the cluster does not agree on a single
@@ -132,7 +131,6 @@ public interface ActorContext<R extends ActorRef> {
      * with its ref, or with another of its recipients.
      *
      * @throws IllegalArgumentException if the recipient is not an actor, such as a {@link ReplyTo} or a lambda
-     * @since 0.1.0
      */
     default void unwatchRecipient(Recipient<?> recipient) {
         unwatch(GeneratedRef.watchedBehind(recipient));
@@ -154,9 +152,6 @@ public interface ActorContext<R extends ActorRef> {
      * Unstashes the oldest stashed message, which is then handled before any message in the mailbox. If the actor
      * stashes it again, it keeps its place at the front of the stash. Repeated calls unstash further messages, in
      * order. Does nothing if the stash is empty.
-     *
-     * <p>Use this method if the actor can process only one stashed message at a time. With {@link #unstashAll}, it
-     * would have to stash all the others again each time.
      */
     void unstash();
 
@@ -245,8 +240,7 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Returns the id of the current message if it was sent with {@link #deliverTo}, and an empty optional otherwise.
-     * The id is unique to the message and stays the same when it is redelivered, so it can serve as an idempotency key,
-     * for example for a payment.
+     * The id is unique to the message and stays the same when it is redelivered, so it can serve as an idempotency key.
      *
      * @throws IllegalStateException if no message is being handled
      */

@@ -19,7 +19,7 @@ package dev.casty;
 public final class ActorFailedException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor and the message type. */
+    /** Creates an exception with this message and cause. */
     public ActorFailedException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -25,16 +25,13 @@ public interface ActorRef {
     String path();
 
     /**
-     * Narrows this ref to one message type. Pass the result to code that should be able to send only that type.
+     * Narrows this ref to one message type.
      *
      * @param type a message class that the actor accepts, or a sealed type whose subtypes it all accepts
      * @throws IllegalArgumentException if the actor doesn't accept every instance of {@code type}
      */
     <M> Recipient<M> as(Class<M> type);
 
-    /**
-     * Combines this ref and another into an untyped union, which routes each message to the first member that accepts
-     * it. If the members are known at compile time, {@link dev.casty.annotation.Union} is the type-safe alternative.
-     */
+    /** Combines this ref and another into an untyped union. */
     UnionRef or(ActorRef other);
 }

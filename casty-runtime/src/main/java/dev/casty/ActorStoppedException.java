@@ -18,18 +18,13 @@ public final class ActorStoppedException extends AskException {
     /** Negated, so that an exception that was serialized without this field gives the safe answer. */
     private final boolean unprocessed;
 
-    /**
-     * Creates an exception whose message names the actor and the message type, and whose cause is the actor's last
-     * failure, if any.
-     */
+    /** Creates an exception whose cause is the actor's last failure, if any. */
     public ActorStoppedException(String message, @Nullable Throwable lastFailure) {
         this(message, lastFailure, true);
     }
 
     /**
      * Creates an exception with the given result for {@link #mayHaveBeenProcessed}, which is otherwise {@code true}.
-     *
-     * @since 0.1.0
      */
     public ActorStoppedException(String message, @Nullable Throwable lastFailure, boolean mayHaveBeenProcessed) {
         super(message, lastFailure);
@@ -39,8 +34,6 @@ public final class ActorStoppedException extends AskException {
     /**
      * Returns {@code false} if the actor stopped before the message reached a handler. Returns {@code true} if a
      * handler had stashed the message, or if another node didn't report which is the case.
-     *
-     * @since 0.1.0
      */
     @Override
     public boolean mayHaveBeenProcessed() {

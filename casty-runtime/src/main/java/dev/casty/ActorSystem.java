@@ -88,7 +88,7 @@ public interface ActorSystem extends AutoCloseable {
         throw new UnsupportedOperationException(this + " does not support transactions");
     }
 
-    /** Returns this system's event stream, which publishes dead letters, failures and restarts, among others. */
+    /** Returns this system's event stream. */
     Events events();
 
     /**
@@ -99,7 +99,7 @@ public interface ActorSystem extends AutoCloseable {
 
     /**
      * Returns the system's wall clock. Actors should use it instead of {@code Instant.now()}, because it follows
-     * virtual time in a simulation. In production it is the machine's clock.
+     * virtual time in a simulation.
      */
     default InstantSource clock() {
         return InstantSource.system();
@@ -119,8 +119,7 @@ public interface ActorSystem extends AutoCloseable {
     }
 
     /**
-     * Returns a snapshot of this system's metrics, such as the number of actors and queued messages per actor class,
-     * worker utilization and the journal's free space.
+     * Returns a snapshot of this system's metrics.
      *
      * <p>The values are approximate, because the actors keep running while they are counted. The call visits every
      * actor, which takes a few milliseconds per 100,000 actors. Handled messages are counted only while a
@@ -131,9 +130,8 @@ public interface ActorSystem extends AutoCloseable {
     }
 
     /**
-     * Returns the system's current readiness and liveness, with the reasons for any problem, such as a failed journal,
-     * a full disk or a shutdown in progress. Does not block, is cheap enough for frequent probes, and also works after
-     * the system has been closed.
+     * Returns the system's current readiness and liveness, with the reasons for any problem. Does not block, is cheap
+     * enough for frequent probes, and also works after the system has been closed.
      */
     default Health health() {
         return Health.GOOD;
@@ -213,14 +211,13 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
-         * Sets the number of workers, the virtual threads that run actors; one per available processor by default. Use
-         * fewer to leave processors to the rest of the application. More workers than processors add no parallelism.
+         * Sets the number of workers, the virtual threads that run actors; one per available processor by default. More
+         * workers than processors add no parallelism.
          *
          * <p>This is not a limit on concurrent handlers: a worker whose handler blocks is replaced, and so are all
          * workers if long computations keep other actors waiting.
          *
          * @throws IllegalArgumentException if {@code workers} is not between 1 and 1,024
-         * @since 0.1.0
          */
         public Builder workers(int workers) {
             this.workers = SystemConfig.checkWorkers(workers);
@@ -230,11 +227,9 @@ public interface ActorSystem extends AutoCloseable {
         /**
          * Sets how long {@link ActorSystem#close} lets the actors handle their queued messages and stop before it
          * interrupts running handlers; 10 s by default. The last tenth of this time, but at most 1 s, is reserved for
-         * stopping, so messages that are still queued by then become dead letters. After the interrupt, {@code close}
-         * waits for up to 5 s more.
+         * stopping, so messages that are still queued by then become dead letters.
          *
          * @throws IllegalArgumentException if {@code shutdownTimeout} is not positive
-         * @since 0.1.0
          */
         public Builder shutdownTimeout(Duration shutdownTimeout) {
             this.shutdownTimeout = SystemConfig.checkShutdownTimeout(shutdownTimeout);
@@ -252,7 +247,6 @@ public interface ActorSystem extends AutoCloseable {
          * nearly full.
          *
          * @throws IllegalArgumentException if {@code bytes} is not positive
-         * @since 0.1.0
          */
         public Builder memoryBudget(long bytes) {
             memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
@@ -278,18 +272,14 @@ public interface ActorSystem extends AutoCloseable {
 
         /**
          * Registers a dependency to inject into {@code @Provided} constructor parameters of exactly this type. The
-         * value is never serialized. It replaces any earlier registration for the type, so a test can substitute a
-         * fake.
+         * value is never serialized. It replaces any earlier registration for the type.
          */
         public <T> Builder provide(Class<T> type, T value) {
             provisions = provisions.with(type, value);
             return this;
         }
 
-        /**
-         * Like {@link #provide(Class, Object)}, but for parameters annotated with {@code @Provided(name)}. Use it if
-         * there are several dependencies of one type.
-         */
+        /** Like {@link #provide(Class, Object)}, but for parameters annotated with {@code @Provided(name)}. */
         public <T> Builder provide(Class<T> type, String name, T value) {
             provisions = provisions.with(type, name, value);
             return this;
@@ -318,8 +308,6 @@ public interface ActorSystem extends AutoCloseable {
         /**
          * Overrides the numbers of a {@code @Limit}, replacing any earlier override with the same name. The system logs
          * a warning at startup if it finds no limit with that name.
-         *
-         * @since 0.1.0
          */
         public Builder limit(LimitOverride override) {
             limits.add(Objects.requireNonNull(override, "override"));
@@ -341,8 +329,7 @@ public interface ActorSystem extends AutoCloseable {
          *
          * @throws dev.casty.journal.JournalException if the journal can't be opened, for example because another
          *     process is using it or it is corrupt
-         * @throws IllegalStateException if {@link #requireProvided} was called and dependencies are missing; the
-         *     message names the actors and their missing dependencies
+         * @throws IllegalStateException if {@link #requireProvided} was called and dependencies are missing
          */
         public ActorSystem build() {
             var config = new SystemConfig(

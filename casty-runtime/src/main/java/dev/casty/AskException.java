@@ -26,8 +26,6 @@ public abstract class AskException extends RuntimeException {
      * {@linkplain ActorContext#stash stashed} the message counts as having run. It doesn't tell whether a retry would
      * succeed. It applies to the ask that failed with this exception; if the cause is another {@code AskException},
      * don't use the cause's answer.
-     *
-     * @since 0.1.0
      */
     public boolean mayHaveBeenProcessed() {
         return true;

@@ -9,7 +9,7 @@ package dev.casty;
 public final class AskInterruptedException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor and the message type. */
+    /** Creates an exception with this message. */
     public AskInterruptedException(String message) {
         super(message, null);
     }

@@ -9,7 +9,7 @@ package dev.casty;
 public final class AskTimeoutException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor, the message type and the timeout. */
+    /** Creates an exception with this message. */
     public AskTimeoutException(String message) {
         super(message, null);
     }

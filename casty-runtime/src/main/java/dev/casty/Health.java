@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A snapshot of a system's health, for readiness and liveness probes. {@link #ready} indicates whether to route
- * requests to the system, and {@link #live} whether to keep its process running. A system that has started may not be
- * ready yet, and a system that is not ready is usually still live.
+ * A snapshot of a system's health, for readiness and liveness probes. A system that is not ready is usually still live.
  *
  * @param reasons the current problems and warnings, each with what to do about it; empty if there are none
  * @since 0.1.0

@@ -10,7 +10,7 @@ package dev.casty;
 public final class InvalidKeyException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the rule that the key violates. */
+    /** Creates an exception with this message. */
     public InvalidKeyException(String message) {
         super(message);
     }

@@ -13,16 +13,12 @@ package dev.casty;
 public final class MailboxFullException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor, the message type and the mailbox's capacity. */
+    /** Creates an exception with this message. */
     public MailboxFullException(String message) {
         super(message, null);
     }
 
-    /**
-     * Returns {@code false}, because the message did not reach a handler.
-     *
-     * @since 0.1.0
-     */
+    /** Returns {@code false}, because the message did not reach a handler. */
     @Override
     public boolean mayHaveBeenProcessed() {
         return false;

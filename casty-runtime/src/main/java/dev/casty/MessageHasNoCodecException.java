@@ -11,7 +11,7 @@ package dev.casty;
 public final class MessageHasNoCodecException extends Exception {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the message class. */
+    /** Creates an exception with this message. */
     public MessageHasNoCodecException(String message) {
         super(message);
     }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a handler returns without the reply that the ask requires. This happens if a {@code void} fallback
- * handler for several message types calls neither {@link ActorContext#reply} nor {@link ActorContext#refuse}. It
- * indicates a bug in that handler, which the exception's message names. It is also thrown for a repeated {@code once}
- * request whose reply is no longer stored. If that request was refused or failed, the cause is its exception.
+ * handler for several message types calls neither {@link ActorContext#reply} nor {@link ActorContext#refuse}. It is
+ * also thrown for a repeated {@code once} request whose reply is no longer stored. If that request was refused or
+ * failed, the cause is its exception.
  *
  * <p>Don't retry: the message may have been handled, so a retry without the same id could repeat the work.
  *
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class NoReplyException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor, the handler and the message type. */
+    /** Creates an exception with this message. */
     public NoReplyException(String message) {
         super(message, null);
     }

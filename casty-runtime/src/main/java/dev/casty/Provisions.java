@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The dependency injection bindings of a system: the values and providers for {@code @Provided} constructor parameters.
- * Immutable. Applications don't usually create one themselves, but call
- * {@link ActorSystem.Builder#provide(Class, Object)}.
+ * Immutable. Applications usually call {@link ActorSystem.Builder#provide(Class, Object)}.
  *
  * @since 0.1.0
  */

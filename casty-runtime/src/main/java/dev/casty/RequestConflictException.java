@@ -10,7 +10,7 @@ package dev.casty;
 public final class RequestConflictException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor and the message type. */
+    /** Creates an exception with this message. */
     public RequestConflictException(String message) {
         super(message, null);
     }

@@ -69,7 +69,7 @@ public record Supervision(
         }
     }
 
-    /** Returns a policy that restarts the actor, by default without backoff and up to 3 times within 60 s. */
+    /** Returns the {@link #DEFAULT} policy. */
     public static Supervision restart() {
         return DEFAULT;
     }
@@ -88,10 +88,7 @@ public record Supervision(
         return new Supervision(changed, maxRestarts, within, initialBackoff, maxBackoff, multiplier, jitter, children);
     }
 
-    /**
-     * Returns a copy with this maximum number of restarts within the window. It must not be negative, and a value above
-     * 1,000 means no limit.
-     */
+    /** Returns a copy with this maximum number of restarts within the window. */
     public Supervision maxRestarts(int changed) {
         return new Supervision(strategy, changed, within, initialBackoff, maxBackoff, multiplier, jitter, children);
     }

@@ -53,7 +53,7 @@ public sealed interface SystemEvent {
 
     /**
      * Supervision stopped a failed actor. Either its strategy or its parent required that, it reached its restart
-     * limit, or its state can't be recovered, which a restart would not fix.
+     * limit, or its state can't be recovered.
      *
      * @param path the actor's path
      * @param cause the actor's last failure
@@ -72,7 +72,7 @@ public sealed interface SystemEvent {
     record HookFailed(String path, String hook, Throwable cause) implements SystemEvent {}
 
     /**
-     * An unbounded mailbox has a backlog of 10,000 messages or more, because the senders are faster than the actor.
+     * An unbounded mailbox has a backlog of 10,000 messages or more.
      *
      * @param path the actor's path
      * @param waiting the approximate number of queued messages

@@ -13,15 +13,13 @@ public final class UnhandledMessageException extends AskException {
     /** Negated, so that an exception that was serialized without this field gives the safe answer. */
     private final boolean unprocessed;
 
-    /** Creates an exception whose message names the actor, its behavior and the message type. */
+    /** Creates an exception with this message. */
     public UnhandledMessageException(String message) {
         this(message, true);
     }
 
     /**
      * Creates an exception with the given result for {@link #mayHaveBeenProcessed}, which is otherwise {@code true}.
-     *
-     * @since 0.1.0
      */
     public UnhandledMessageException(String message, boolean mayHaveBeenProcessed) {
         super(message, null);
@@ -31,8 +29,6 @@ public final class UnhandledMessageException extends AskException {
     /**
      * Returns {@code false} unless a handler of an earlier behavior had stashed the message, or the actor is on a node
      * with an older version of Casty, which doesn't report that.
-     *
-     * @since 0.1.0
      */
     @Override
     public boolean mayHaveBeenProcessed() {

@@ -6,9 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Configures exponential backoff between the restarts of an actor. The delay starts at {@link #initial} and grows by
- * {@link #multiplier} up to {@link #max}. It is reset once the actor has run for the {@link Supervised#within} window
- * without failing. Messages that arrive during the delay wait in the mailbox.
+ * Configures exponential backoff between the restarts of an actor. The delay is reset once the actor has run for the
+ * {@link Supervised#within} window without failing. Messages that arrive during the delay wait in the mailbox.
  *
  * <p>Durations use the same format as {@link Supervised#within}.
  *
@@ -29,7 +28,7 @@ public @interface Backoff {
 
     /**
      * The fraction by which each delay varies randomly, from 0 (no jitter) to 1. For example, 0.2 turns a delay of 10 s
-     * into one between 8 and 12 s. Jitter keeps actors that failed together from restarting at the same moment.
+     * into one between 8 and 12 s.
      */
     double jitter() default 0.2;
 }

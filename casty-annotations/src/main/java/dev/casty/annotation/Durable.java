@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  *       parameter by name and type, or be {@code transient}.
  * </ul>
  *
- * <p>This annotation is not inherited. The compiler warns about an actor that extends a durable one without it.
+ * <p>This annotation is not inherited.
  *
  * <p>The state is stored in the system's journal under the actor's path, so a durable actor needs a name and a system
  * with a journal. The changes of one handler are committed atomically, and are rolled back if the handler fails.

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Sets the name prefix of the classes that are generated for an {@link Actor} or a {@link Union}. For example,
- * {@code @Prefix("CartLine")} produces {@code CartLineRef} and {@code CartLineContext}. The default prefix is the name
- * of the annotated class, preceded by the names of any enclosing classes, as in {@code Cart_Line}.
+ * {@code @Prefix("CartLine")} produces {@code CartLineRef} and {@code CartLineContext}. See {@link Actor} for the
+ * default.
  *
  * @since 0.1.0
  */

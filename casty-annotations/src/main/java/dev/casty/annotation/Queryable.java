@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes the state of a {@link Durable} actor available to SQL queries across all actors, such as "all unpaid carts".
- * Annotate the class to expose its whole state, or annotate individual fields to expose only those.
+ * Makes the state of a {@link Durable} actor available to SQL queries across all actors. Annotate the class to expose
+ * its whole state, or annotate individual fields to expose only those.
  *
  * <pre>{@code
  * @Actor

@@ -43,18 +43,16 @@ import java.lang.annotation.Target;
  * <tr><td>Reminder</td><td>unlimited</td><td>30 s to 16 min, doubling</td></tr>
  * </table>
  *
- * <p>A policy belongs to an actor and a message type, because the sender does not know the receiver's current behavior.
- * It covers every message type that the annotated handler handles, in all behaviors. Annotating one handler of a
- * message is enough; if several are annotated, their values must be the same. A method that overrides a handler
- * inherits its {@code @Retry} unless it declares its own.
+ * <p>A policy belongs to an actor and a message type. It covers every message type that the annotated handler handles,
+ * in all behaviors. Annotating one handler of a message is enough; if several are annotated, their values must be the
+ * same. A method that overrides a handler inherits its {@code @Retry} unless it declares its own.
  *
  * <p>The values are stored with each delivery, call and one-shot reminder when it is committed, so a changed annotation
  * applies only to new ones. The running code decides which exceptions {@link #abortOn} covers, and how the ticks of a
  * repeating reminder are retried. Events and compensations use only the backoff, and are never given up. Calls ignore
  * the limits on attempts and time.
  *
- * <p>Durations are written as in {@link Supervised#within}, for example {@code "500ms"} or {@code "1m30s"}. The
- * compiler checks all values.
+ * <p>Durations are written as in {@link Supervised#within}.
  *
  * @since 0.1.0
  */

@@ -34,13 +34,12 @@ import org.jspecify.annotations.Nullable;
  *     nodes. With an {@code authority} or a shared journal, nodes also discover each other there, and need no seeds
  * @param joinTimeout how long the node waits for a seed to admit it; 30 s by default. A node that is itself a seed
  *     continues alone if the other seeds don't respond within this time, or after 6 protocol periods if they refuse
- *     connections. If the timeout is too short, nodes that start together fail or form separate clusters; if it is too
- *     long, a wrong seed is noticed late
+ *     connections. If the timeout is too short, nodes that start together fail or form separate clusters
  * @param journal the journal that stores the state of durable actors, or null if there are no durable actors. If it is
  *     a {@link dev.casty.journal.SharedJournal}, all nodes must use the same journal
  * @param askTimeout the timeout of asks that don't specify one; 5 s by default
  * @param protocolPeriod the interval between the failure detector's probes; 1 s by default. A shorter period detects
- *     failures sooner, but causes more traffic: each node sends a few messages per period, regardless of cluster size
+ *     failures sooner, but causes more traffic
  * @param pingTimeout how long the node waits for the reply to a probe before it asks other nodes to probe indirectly;
  *     500 ms by default. Must be shorter than {@code protocolPeriod}. It should exceed the round-trip time and garbage
  *     collection pauses, to avoid needless indirect probes
@@ -50,8 +49,7 @@ import org.jspecify.annotations.Nullable;
  *     periods, times the logarithm of the cluster size, to refute the suspicion. If the value is too low, paused nodes
  *     are declared dead; if it is too high, the actors of a dead node are unavailable for longer
  * @param forgetAfter how long the cluster keeps trying to contact a dead node, so that a partition heals automatically;
- *     24 h by default. The two sides of a longer partition stay separate until they are given seeds again. A longer
- *     time costs memory and an occasional message
+ *     24 h by default. The two sides of a longer partition stay separate until they are given seeds again
  * @param maxMessageBytes the maximum size of a message between nodes, in bytes; 1 KiB to 64 MiB, 4 MiB by default. Must
  *     be the same on all nodes. It doesn't limit replicated states, unless a node runs Preview 5 or earlier. Large
  *     messages delay the messages queued after them
@@ -113,7 +111,7 @@ public record ClusterConfig(
         Duration leaveTimeout,
         @Nullable Authority authority,
         Provisions provisions) {
-    /** The maximum number of founders. More founders would slow down decisions without making them safer. */
+    /** The maximum number of founders. */
     public static final int MAX_FOUNDERS = 5;
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(15);
@@ -126,7 +124,7 @@ public record ClusterConfig(
     /**
      * Creates a configuration from all of its components.
      *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     * @deprecated Use the builder of a preset, such as {@link #lan()}.
      */
     @Deprecated(since = "0.1.0")
     public ClusterConfig {
@@ -159,7 +157,7 @@ public record ClusterConfig(
     /**
      * Creates a configuration that advertises the port it listens on, and has the default {@link #leaveTimeout}.
      *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     * @deprecated Use the builder of a preset, such as {@link #lan()}.
      */
     @Deprecated(since = "0.1.0")
     @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
@@ -212,7 +210,7 @@ public record ClusterConfig(
     /**
      * Creates a configuration without an explicit {@link #authority} and without dependency bindings.
      *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}, which also offers the newer settings.
+     * @deprecated Use the builder of a preset, such as {@link #lan()}.
      */
     @Deprecated(since = "0.1.0")
     @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
@@ -296,8 +294,6 @@ public record ClusterConfig(
     /**
      * Returns the estimated heap, in bytes, that this node's keyed actors may take. It is empty by default, which
      * stands for a share of the heap. See {@link dev.casty.ActorSystem.Builder#memoryBudget}.
-     *
-     * @since 0.1.0
      */
     public OptionalLong memoryBudget() {
         return ExtraSettings.of(provisions).memoryBudget();

@@ -97,8 +97,7 @@ public final class ClusterScope implements Scope {
     }
 
     /**
-     * Returns a copy of this scope with the given consistency level. The default for replicated actors is
-     * {@link Consistency#QUORUM}.
+     * Returns a copy of this scope with the given consistency level.
      *
      * @throws IllegalStateException if this is the singleton scope, which always uses {@code QUORUM}
      */
@@ -111,18 +110,11 @@ public final class ClusterScope implements Scope {
     }
 
     /**
-     * Returns a copy of this scope that passivates the actor, removing it from memory, when it has received no message
-     * for the given time. By default, actors stay in memory. Only {@code @Durable} actors can be passivated.
+     * Returns a copy of this scope that passivates the actor when it has received no message for the given time, as
+     * {@link dev.casty.ActorSpec#passivateAfter(Duration)} describes. By default, actors stay in memory. Only
+     * {@code @Durable} actors can be passivated.
      *
-     * <p>The next message reactivates the actor from its stored state. This is transparent to senders, and no message
-     * or ask is lost. {@code @OnStop} and {@code @OnStart} run as they do for any stop and start, and changes made in
-     * {@code @OnStop} are persisted.
-     *
-     * <p>An actor isn't passivated while it has children, timers, a receive timeout, stashed messages, unanswered asks
-     * or pending {@code pipeToSelf} stages, or while it watches or is watched by another actor.
-     *
-     * @param time the idle time, which must be positive. Each reactivation reads the state again, so values well below
-     *     a minute are rarely useful
+     * @param time the idle time, which must be positive
      * @throws IllegalArgumentException if {@code time} is zero or negative
      * @throws IllegalStateException if this is the singleton scope
      */
@@ -138,8 +130,8 @@ public final class ClusterScope implements Scope {
 
     /**
      * Returns a copy of this scope that pins the actor to the node that spawns it first, instead of placing it by
-     * consistent hashing. Use it to run one worker on each node, for example. A pinned actor doesn't fail over, so it
-     * is unavailable while its node is down. A {@code @Durable} actor can't be pinned if the nodes share a journal.
+     * consistent hashing. A pinned actor doesn't fail over, so it is unavailable while its node is down. A
+     * {@code @Durable} actor can't be pinned if the nodes share a journal.
      *
      * @throws IllegalStateException if this scope has more than one replica, or is the singleton scope
      */
@@ -165,7 +157,7 @@ public final class ClusterScope implements Scope {
         return replicas;
     }
 
-    /** Returns the consistency level: how many replicas must have a change before the reply is sent. */
+    /** Returns the consistency level. */
     public Consistency consistency() {
         return consistency;
     }

@@ -24,12 +24,12 @@ public interface ClusterSystem extends ActorSystem {
      * Blocks for at most {@link ClusterConfig#joinTimeout}, plus the time to read the journal.
      *
      * @throws JoinTimeoutException if no seed admitted the node within {@link ClusterConfig#joinTimeout}, and the node
-     *     can't start the cluster itself. The message reports the outcome for each seed, and any incompatible versions
+     *     can't start the cluster itself
      * @throws dev.casty.journal.JournalException if the journal can't be opened
      * @throws IllegalStateException if the running cluster has a different version of the application, and one version
-     *     can't instantiate the other's clustered actors (the message names the required constructor); if two actor
-     *     classes or two message classes have the same wire name or number (the message names both); or if the shared
-     *     journal belongs to a cluster with a different id (see {@link #renameCluster})
+     *     can't instantiate the other's clustered actors; if two actor classes or two message classes have the same
+     *     wire name or number; or if the shared journal belongs to a cluster with a different id (see
+     *     {@link #renameCluster})
      */
     static ClusterSystem start(ClusterConfig config) {
         return DefaultClusterSystem.start(config, List.of(), false);
@@ -127,7 +127,7 @@ public interface ClusterSystem extends ActorSystem {
     /**
      * Reports whether this node can currently serve requests, and the reasons if it can't: it has not joined yet or is
      * leaving, it can't reach a majority of the founders or the owners of most actors, or its journal has failed or is
-     * low on space. Returns immediately, so a health probe may call it at any rate.
+     * low on space. Returns immediately.
      */
     @Override
     default Health health() {
@@ -137,8 +137,8 @@ public interface ClusterSystem extends ActorSystem {
     /**
      * Leaves the cluster gracefully and shuts the system down. Replicated actors finish their work in progress, for at
      * most {@link ClusterConfig#leaveTimeout}, and move to other nodes. All actors on this node then process their
-     * queued messages and stop, as in {@link ActorSystem#close}. Peers are notified, so they don't treat the departure
-     * as a failure. Blocks until shutdown is complete and the port is released.
+     * queued messages and stop, as in {@link ActorSystem#close}. Blocks until shutdown is complete and the port is
+     * released.
      *
      * <p>The node stops even if the others still need its replicas or its vote as a founder. It then logs what they
      * lack, and reports it in {@link #health}. Use {@link #closeSafely} if its journal is about to be discarded.

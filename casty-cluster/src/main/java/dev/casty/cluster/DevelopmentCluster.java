@@ -68,8 +68,7 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     /**
      * Starts a cluster with the {@link ClusterConfig#local()} preset, and blocks until every node sees all the others.
-     * With more than {@value #FAST_NODES} nodes, failure detection and failover are slower: they take twice as long
-     * with 50 nodes, and four times as long with 100.
+     * With more than {@value #FAST_NODES} nodes, failure detection and failover are slower.
      *
      * @param size the number of nodes, from 1 to 100
      * @throws IllegalArgumentException if {@code size} is out of range
@@ -81,8 +80,7 @@ public final class DevelopmentCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster like {@link #start(int)}, with custom settings. Tests on a heavily loaded machine may need a
-     * longer ask timeout or lease, for example.
+     * Starts a cluster like {@link #start(int)}, with custom settings.
      *
      * @param settings a function that adjusts each node's configuration, and may be called several times per node. It
      *     should not set the address, seeds, founders or journal, which the cluster assigns
@@ -92,9 +90,8 @@ public final class DevelopmentCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster like {@link #start(int)}, whose nodes all use the given journal, such as a database. The state
-     * of a durable actor therefore survives the loss of its node. An {@linkplain #isolate isolated} node can still
-     * reach the journal.
+     * Starts a cluster like {@link #start(int)}, whose nodes all use the given journal, such as a database. An
+     * {@linkplain #isolate isolated} node can still reach the journal.
      */
     public static DevelopmentCluster startWithSharedJournal(int size, SharedJournal journal) {
         return startWithSharedJournal(size, journal, UnaryOperator.identity());

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  * A consistent hash ring that maps keys to nodes (Karger et al., "Consistent Hashing and Random Trees", STOC 1997).
  * Adding or removing a node moves only that node's keys, which are about 1/n of all keys on a ring of n nodes.
  *
- * <p>Each node occupies many positions on the ring, called virtual nodes, and a key belongs to the node at the first
- * position at or after the key's hash. The hash function is the same in every JVM, so rings with the same nodes and the
- * same number of virtual nodes map keys identically, regardless of the order in which the nodes were added.
+ * <p>Each node occupies many positions on the ring, called virtual nodes. The hash function is the same in every JVM,
+ * so rings with the same nodes and the same number of virtual nodes map keys identically, regardless of the order in
+ * which the nodes were added.
  *
  * <p>This class is thread-safe. Lookups never block, and see the ring either before or after a concurrent change.
  *
@@ -128,7 +128,7 @@ public final class HashRing {
         this.virtualNodes = virtualNodes;
     }
 
-    /** Creates an independent copy of a ring. The two rings share their memory until one of them changes. */
+    /** Creates an independent copy of a ring. */
     public HashRing(HashRing other) {
         virtualNodes = other.virtualNodes;
         places = other.places;

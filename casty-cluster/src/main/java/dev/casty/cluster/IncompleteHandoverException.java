@@ -9,7 +9,7 @@ package dev.casty.cluster;
 public final class IncompleteHandoverException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names what is at risk, and what to do. */
+    /** Creates an exception with this message. */
     public IncompleteHandoverException(String message) {
         super(message);
     }

@@ -9,7 +9,7 @@ package dev.casty.cluster;
 public final class JoinTimeoutException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the seeds and the timeout. */
+    /** Creates an exception with this message. */
     public JoinTimeoutException(String message) {
         super(message);
     }

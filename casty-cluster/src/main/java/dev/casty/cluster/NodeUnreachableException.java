@@ -11,7 +11,7 @@ import dev.casty.AskException;
 public final class NodeUnreachableException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor, the message type and the node. */
+    /** Creates an exception with this message. */
     public NodeUnreachableException(String message) {
         super(message, null);
     }

@@ -12,16 +12,12 @@ import dev.casty.AskException;
 public final class NotSentException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor and the message type. */
+    /** Creates an exception with this message and cause. */
     public NotSentException(String message, Throwable cause) {
         super(message, cause);
     }
 
-    /**
-     * Returns {@code false}, because the message did not reach a handler.
-     *
-     * @since 0.1.0
-     */
+    /** Returns {@code false}, because the message did not reach a handler. */
     @Override
     public boolean mayHaveBeenProcessed() {
         return false;

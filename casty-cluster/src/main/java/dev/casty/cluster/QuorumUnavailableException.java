@@ -14,7 +14,7 @@ import dev.casty.AskException;
 public final class QuorumUnavailableException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor and the reason, such as how many replicas responded. */
+    /** Creates an exception with this message. */
     public QuorumUnavailableException(String message) {
         super(message, null);
     }

@@ -5,16 +5,13 @@ import java.util.Map;
 /**
  * A substitute for an exception that can't be serialized, used as the cause of a failed ask. It carries the class name
  * and the {@code toString()} result of the original exception. Callers of a clustered actor get the substitute on every
- * node, including the actor's own, so that error handling doesn't depend on placement. Only on the actor's node does it
- * also have the original stack trace.
+ * node, including the actor's own. Only on the actor's node does it also have the original stack trace.
  *
  * <p>Common JDK exceptions and Casty's own are serializable, and keep their class. So are the application's exceptions,
  * if the annotation processor finds them and can reconstruct them. It finds them in the {@code throws} clauses of the
  * actor's methods and in {@code throw new} statements in the actor's source file and the files that it refers to, and
  * can reconstruct an exception if a constructor takes all its fields. {@code @EncodedBy} names a codec for any other
  * exception.
- *
- * <p>Whether a retry is safe depends on the ask failure that has this cause, and on the original exception.
  *
  * @since 0.1.0
  */

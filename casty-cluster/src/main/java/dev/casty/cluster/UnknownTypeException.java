@@ -15,16 +15,12 @@ import dev.casty.AskException;
 public final class UnknownTypeException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the type and the node. */
+    /** Creates an exception with this message. */
     public UnknownTypeException(String message) {
         super(message, null);
     }
 
-    /**
-     * Returns {@code false}, because the message did not reach a handler.
-     *
-     * @since 0.1.0
-     */
+    /** Returns {@code false}, because the message did not reach a handler. */
     @Override
     public boolean mayHaveBeenProcessed() {
         return false;

@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
  * Dashboard.start(system); // http://localhost:7070, or the next free port, which is logged
  * }</pre>
  *
- * <p>In a cluster, start a dashboard on every node and open any one of them; it queries the others over the cluster's
- * connections.
+ * <p>In a cluster, start a dashboard on every node and open any one of them.
  *
  * <p>The dashboard runs until it is {@linkplain #close closed}, and doesn't prevent the JVM from exiting. This class is
  * thread-safe.

@@ -53,8 +53,7 @@ public final class DashboardPages implements AutoCloseable {
      * node. A failure is returned as a page with an error status.
      *
      * @param address the request's path and query, relative to the path at which the dashboard is mounted; {@code /} is
-     *     the main page. The browser's URL for the main page must end with a slash, because the page loads its
-     *     resources by relative URLs
+     *     the main page. The browser's URL for the main page must end with a slash
      */
     public Page get(URI address) {
         return respond(DashboardRequest.of("GET", address, name -> null));

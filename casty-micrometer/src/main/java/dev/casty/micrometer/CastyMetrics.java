@@ -16,9 +16,8 @@ import java.util.Objects;
  * new CastyMetrics(system).bindTo(registry);
  * }</pre>
  *
- * <p>Meters are tagged by actor class and message class, never by actor name, so their cardinality doesn't grow with
- * the number of actors. Every meter also has a {@code system} tag with the system's name or the node's address. The
- * guide page "Metrics, tracing and health checks" lists all meters.
+ * <p>Meters are tagged by actor class and message class, never by actor name. Every meter also has a {@code system} tag
+ * with the system's name or the node's address.
  *
  * <p>Timers record up to 10,000 messages a second per actor class, and sample beyond that rate. Message counts are
  * exact.

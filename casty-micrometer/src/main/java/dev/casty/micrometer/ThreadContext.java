@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A listener that propagates thread-local values, such as the logged-in user, the tenant or MDC entries, from the
  * sender of a message to its handler. It carries every value that has an accessor in Micrometer's
- * {@link io.micrometer.context.ContextRegistry}, the mechanism that Reactor and Spring also use.
+ * {@link io.micrometer.context.ContextRegistry}.
  *
  * <pre>{@code
  * system.listen(new ThreadContext());

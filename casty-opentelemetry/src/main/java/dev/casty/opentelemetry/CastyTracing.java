@@ -76,9 +76,9 @@ public final class CastyTracing implements MessageListener {
     }
 
     /**
-     * Returns a copy that also populates the {@link org.slf4j.MDC} while a handler runs, so that log lines can be
-     * correlated with traces. The keys are {@code actor} (the actor's path), {@code node} (the node's address, or the
-     * system's name outside a cluster), {@code message_type}, {@code trace_id} and {@code span_id}.
+     * Returns a copy that also populates the {@link org.slf4j.MDC} while a handler runs. The keys are {@code actor}
+     * (the actor's path), {@code node} (the node's address, or the system's name outside a cluster),
+     * {@code message_type}, {@code trace_id} and {@code span_id}.
      */
     public CastyTracing withLogContext() {
         return new CastyTracing(spans, propagator, includesPaths, true, tracesSenders);

@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  * A journal in PostgreSQL 13 or newer, for one process or for the nodes of one cluster. It creates its tables when it
  * is first opened. Instances are immutable, so each setting returns a new journal.
  *
- * <p>The pending entries of all actors are committed together, and acknowledged after the commit. An open journal keeps
- * two connections, or three in a cluster, and opens {@linkplain #readers more} while many actors are being activated.
+ * <p>An open journal keeps two connections, or three in a cluster, and opens {@linkplain #readers more} while many
+ * actors are being activated.
  *
  * <p>While the database is unavailable, actors wait. After the {@link #timeout}, their changes fail with a
  * {@link dev.casty.journal.JournalUnavailableException}, and a full disk fails them with a
@@ -229,10 +229,10 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Upgrades existing tables to a version, including the versions before it. In version 3, a change writes one row
-     * instead of two. Version 4 stores the ids of {@code once} requests in a table, so that each lasts for its whole
-     * retention time and takes no memory. New tables have version 4 from the start. <b>This can't be undone, and releases
-     * of Casty that lack the version can't use the tables afterward.</b>
+     * Upgrades existing tables to a version, including the versions before it. Version 3 makes commits cheaper. Version
+     * 4 stores the ids of {@code once} requests in a table, so that each lasts for its whole retention time and takes
+     * no memory. New tables have version 4 from the start. <b>This can't be undone, and releases of Casty that lack the
+     * version can't use the tables afterward.</b>
      *
      * <p>Processes of this release may run meanwhile, and switch to the new format by themselves. No data is rewritten.
      * A process of an earlier release that has been silent for the {@link #lease} counts as stopped, and can neither

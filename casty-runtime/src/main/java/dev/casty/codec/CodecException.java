@@ -3,8 +3,7 @@ package dev.casty.codec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a value can't be serialized or bytes can't be deserialized. The message states what was expected and what
- * was found, and for invalid input also the offset.
+ * Thrown when a value can't be serialized or bytes can't be deserialized.
  *
  * <p>Don't retry, because the same value or bytes would fail again. The {@link Packer} or {@link Unpacker} is left in
  * the middle of a value and must not be used again.
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public class CodecException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message states what was expected and what was found. */
+    /** Creates an exception with this message. */
     public CodecException(String message) {
         super(message);
     }

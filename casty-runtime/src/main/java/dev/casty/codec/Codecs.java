@@ -54,9 +54,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Codecs for JDK types. There is a constant for each value type, named after its class, and a factory method for each
- * container type, which takes the codecs of the contents. A deserialized value is equal to the original. All codecs are
- * stateless and thread-safe.
+ * Codecs for JDK types. A deserialized value is equal to the original. All codecs are stateless and thread-safe.
  *
  * <p>A collection is encoded as a MessagePack array and a map as a MessagePack map, both in iteration order. Elements,
  * keys and values may be null if the class permits it. If the declared type is an interface, the value is read as a
@@ -351,17 +349,17 @@ public final class Codecs {
         return ofElements(element, ArrayList::new);
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<ArrayList<E>> arrayList(Codec<E> element) {
         return ofElements(element, ArrayList::new);
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<LinkedList<E>> linkedList(Codec<E> element) {
         return ofElements(element, capacity -> new LinkedList<>());
     }
 
-    /** Returns a codec that reads the elements into a {@code LinkedHashSet}, in the original iteration order. */
+    /** Returns a codec that reads the elements into a {@code LinkedHashSet}. */
     public static <E> Codec<Set<E>> set(Codec<E> element) {
         return ofAnyElements(element, LinkedHashSet::newLinkedHashSet);
     }
@@ -385,17 +383,17 @@ public final class Codecs {
                 in -> Sequences.readSorted(in, element, TreeSet::new));
     }
 
-    /** Returns a codec that reads the elements into a {@code LinkedHashSet}, in case the original was one. */
+    /** Returns a codec that reads the elements into a {@code LinkedHashSet}. */
     public static <E> Codec<HashSet<E>> hashSet(Codec<E> element) {
         return ofElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<LinkedHashSet<E>> linkedHashSet(Codec<E> element) {
         return ofElements(element, LinkedHashSet::newLinkedHashSet);
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<TreeSet<E>> treeSet(Codec<E> element) {
         return of(
                 (out, value) -> Sequences.writeSorted(out, value, value.comparator(), element),
@@ -418,12 +416,12 @@ public final class Codecs {
         return of((out, value) -> Sequences.write(out, value, element), in -> Sequences.readDeque(in, element));
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<ArrayDeque<E>> arrayDeque(Codec<E> element) {
         return ofElements(element, ArrayDeque::new);
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec for this collection class. */
     public static <E> Codec<PriorityQueue<E>> priorityQueue(Codec<E> element) {
         return of(
                 (out, value) -> Sequences.writeSorted(out, value, value.comparator(), element),
@@ -435,7 +433,7 @@ public final class Codecs {
         return ofElements(element, capacity -> EnumSet.noneOf(type));
     }
 
-    /** Returns a codec that reads the entries into a {@code LinkedHashMap}, in the original iteration order. */
+    /** Returns a codec that reads the entries into a {@code LinkedHashMap}. */
     public static <K, V> Codec<Map<K, V>> map(Codec<K> key, Codec<V> value) {
         return of(
                 (out, map) -> Entries.writeAny(out, map, key, value),
@@ -459,22 +457,22 @@ public final class Codecs {
         return of((out, map) -> Entries.writeSorted(out, map, key, value), in -> Entries.readSorted(in, key, value));
     }
 
-    /** Returns a codec that reads the entries into a {@code LinkedHashMap}, in case the original was one. */
+    /** Returns a codec that reads the entries into a {@code LinkedHashMap}. */
     public static <K, V> Codec<HashMap<K, V>> hashMap(Codec<K> key, Codec<V> value) {
         return ofEntries(key, value, LinkedHashMap::newLinkedHashMap);
     }
 
-    /** Returns a codec that encodes the entries as a MessagePack map. */
+    /** Returns a codec for this map class. */
     public static <K, V> Codec<LinkedHashMap<K, V>> linkedHashMap(Codec<K> key, Codec<V> value) {
         return ofEntries(key, value, LinkedHashMap::newLinkedHashMap);
     }
 
-    /** Returns a codec that encodes the entries as a MessagePack map. */
+    /** Returns a codec for this map class. */
     public static <K, V> Codec<TreeMap<K, V>> treeMap(Codec<K> key, Codec<V> value) {
         return of((out, map) -> Entries.writeSorted(out, map, key, value), in -> Entries.readSorted(in, key, value));
     }
 
-    /** Returns a codec that encodes the entries as a MessagePack map. */
+    /** Returns a codec for this map class. */
     public static <K extends Enum<K>, V> Codec<EnumMap<K, V>> enumMap(Class<K> type, Codec<K> key, Codec<V> value) {
         return ofEntries(key, value, capacity -> new EnumMap<>(type));
     }

@@ -1,8 +1,7 @@
 package dev.casty.codec;
 
 /**
- * A pre-encoded map key, such as a field name, that can be written and matched eight bytes at a time. Immutable.
- * Generated code keeps its keys in static constants.
+ * A pre-encoded map key, such as a field name. Immutable.
  *
  * @since 0.1.0
  */

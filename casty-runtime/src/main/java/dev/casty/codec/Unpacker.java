@@ -5,16 +5,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads MessagePack values from an untrusted buffer. Invalid input causes a {@link CodecException} that states what was
- * expected, what was found, and at which offset. An unpacker is not thread-safe, and must not be used again after it
- * has thrown.
+ * Reads MessagePack values from an untrusted buffer. Invalid input causes a {@link CodecException}. An unpacker is not
+ * thread-safe, and must not be used again after it has thrown.
  *
  * <p>Lengths and counts are checked against the remaining bytes before any memory is allocated. Arrays and maps can be
- * nested {@value #MAX_DEPTH} levels deep by default, which is enough for ordinary data but can't overflow the stack.
+ * nested {@value #MAX_DEPTH} levels deep by default.
  *
- * <p>An unpacker reads the buffer's backing array directly. A buffer without one is copied when the unpacker is
- * created, so use one unpacker for all values in a buffer. The buffer's indexes don't change; {@link #offset} returns
- * the number of bytes consumed. Do not release or modify the buffer while it is being read.
+ * <p>A buffer without a backing array is copied when the unpacker is created, so use one unpacker for all values in a
+ * buffer. The buffer's indexes don't change; {@link #offset} returns the number of bytes consumed. Do not release or
+ * modify the buffer while it is being read.
  *
  * @since 0.1.0
  */
@@ -294,10 +293,7 @@ public final class Unpacker extends BoundedInput {
         return key;
     }
 
-    /**
-     * Consumes the next value if it is this key, and returns whether it was. This is the fast path for reading a map
-     * whose keys are in the expected order.
-     */
+    /** Consumes the next value if it is this key, and returns whether it was. */
     public boolean tryKey(Key key) {
         var encoded = (EncodedKey) key;
         if (!encoded.isAt(bytes, position, end)) {

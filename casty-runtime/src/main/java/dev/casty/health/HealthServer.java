@@ -31,10 +31,9 @@ import java.util.stream.Collectors;
  * <p>Only GET and HEAD are supported. There is no authentication, and responses can reveal node addresses and journal
  * file names to any client that reaches the port.
  *
- * <p>Requests are served by up to 32 dedicated platform threads, so probes are answered even while handlers occupy all
- * cores. Close the server after the actor system, so that it can report the shutdown. The request threads are daemons,
- * but the thread that accepts connections inherits its daemon status from the caller of {@code start}, so an open
- * server can keep the JVM running after {@code main} returns.
+ * <p>Up to 32 probes at a time are answered even while handlers occupy all cores. Close the server after the actor
+ * system, so that it can report the shutdown. Unless a daemon thread has started it, an open server can keep the JVM
+ * running after {@code main} returns.
  *
  * @since 0.1.0
  */

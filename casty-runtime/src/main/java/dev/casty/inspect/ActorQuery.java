@@ -22,8 +22,7 @@ import java.util.Objects;
 public record ActorQuery(
         String parent, String text, String type, boolean troubled, Order order, int offset, int limit) {
     /**
-     * The maximum of offset plus limit. It bounds the memory that a query needs, even with millions of actors. To find
-     * an actor beyond this limit, narrow the query with {@link #containing}.
+     * The maximum of offset plus limit. To find an actor beyond this limit, narrow the query with {@link #containing}.
      */
     public static final int MAX_ROWS = 10_000;
 

@@ -12,6 +12,6 @@ package dev.casty.inspect;
  * @since 0.1.0
  */
 public record ActorSummary(String path, String type, Phase phase, int waiting, String message, boolean hasChildren) {
-    /** The count at which a mailbox scan stops, because an unbounded mailbox has to be traversed to find its size. */
+    /** The largest number of queued messages that is reported. */
     public static final int MOST_COUNTED = 100_000;
 }

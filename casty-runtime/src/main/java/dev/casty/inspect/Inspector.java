@@ -6,12 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Provides read-only snapshots of a running system. An inspector keeps no state and has no overhead between calls. All
- * methods are thread-safe and never wait for an actor, but {@link #system} and {@link #actors} visit every actor on the
- * calling thread, which takes about a second for ten million actors.
+ * Provides read-only snapshots of a running system. All methods are thread-safe and never wait for an actor, but
+ * {@link #system} and {@link #actors} visit every actor on the calling thread, which takes about a second for ten
+ * million actors.
  *
- * <p>Actors keep running while they are inspected. Only data that is confined to the actor's thread, such as its
- * fields, has to be read between two messages. Everything else is available even if the actor is stuck in a handler.
+ * <p>Actors keep running while they are inspected.
  *
  * @since 0.1.0
  */
@@ -46,8 +45,8 @@ public interface Inspector {
      *
      * <p>With replicas, a node reads its own replica, which may be outdated unless the node owns the actor.
      *
-     * <p>Any journal other than a file journal has to be read between two of the actor's messages. In that case, the
-     * result is also empty if a handler keeps the actor busy for more than 500 ms.
+     * <p>With any journal other than a file journal, the result is also empty if a handler keeps the actor busy for
+     * more than 500 ms.
      *
      * @param path the actor's path; the actor doesn't have to be running
      */
@@ -71,10 +70,9 @@ public interface Inspector {
 
     /**
      * Returns the cluster-wide views of effects, stored actors and nodes, and the repairs. Unlike the other methods of
-     * an inspector, these keep an index and can change the system.
+     * an inspector, these can change the system.
      *
      * @throws UnsupportedOperationException if this inspector is not one of Casty's own
-     * @since 0.1.0
      */
     default Operations operations() {
         throw new UnsupportedOperationException(getClass().getName() + " does not support operations");

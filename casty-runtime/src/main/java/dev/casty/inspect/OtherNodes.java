@@ -5,8 +5,7 @@ import java.util.function.Function;
 
 /**
  * A request-reply channel through which an inspection tool on one node, such as the dashboard, queries its counterparts
- * on the other nodes. Requests and responses are strings, and are sent over the cluster's existing connections.
- * Thread-safe.
+ * on the other nodes. Thread-safe.
  *
  * @since 0.1.0
  */

@@ -2,8 +2,7 @@ package dev.casty.journal;
 
 /**
  * A coalescing write: a pending change into which later changes of the same key are merged until the journal writes it.
- * The merged changes form one entry with one sequence number, so they are committed or lost together. The slower the
- * disk, the more changes each entry absorbs.
+ * The merged changes form one entry with one sequence number, so they are committed or lost together.
  *
  * @since 0.1.0
  */
@@ -14,9 +13,6 @@ public interface Draft extends Receipt {
      */
     byte[] finish();
 
-    /**
-     * Returns an upper bound on the payload's size in bytes, including any changes that may still be merged. The
-     * journal uses it to account for pending writes.
-     */
+    /** Returns an upper bound on the payload's size in bytes, including any changes that may still be merged. */
     int maxBytes();
 }

@@ -9,10 +9,8 @@ import java.util.Objects;
  * A journal that stores its entries in a local directory, as a write-ahead log. Only one process at a time can open it.
  * Instances are immutable.
  *
- * <p>The entries of all actors are appended to segment files and synced together with {@code fdatasync}, so one group
- * commit serves all waiting actors. When enough entries have been superseded, compaction copies the live entries of the
- * oldest segment to the end of the log and deletes that segment. The directory therefore needs about twice the size of
- * the live data, plus two segments.
+ * <p>The entries of all actors are appended to segment files and synced together. Compaction removes superseded
+ * entries, and the directory needs about twice the size of the live data, plus two segments.
  *
  * <p><b>After a crash</b>, a torn write at the end of the last segment is truncated, which loses no acknowledged entry.
  * Any other corruption is not repaired: the journal refuses to open, and names the file and offset.

@@ -115,8 +115,8 @@ public interface OpenJournal extends AutoCloseable {
 
     /**
      * Lets the journal perform writes on the calling thread. A thread calls this when it would otherwise wait idly for
-     * an entry, which saves two thread wake-ups. Returns when {@code done} is true or no work is left for the caller.
-     * An interrupt does not abort a write in progress. The default implementation does no work.
+     * an entry. Returns when {@code done} is true or no work is left for the caller. An interrupt does not abort a
+     * write in progress. The default implementation does no work.
      *
      * @return whether this journal is fast enough that the caller should spin for its result for a few more
      *     microseconds
@@ -154,7 +154,6 @@ public interface OpenJournal extends AutoCloseable {
      * @param prefix plain text, in which no character is a wildcard
      * @param cursor an empty string for the first page, and otherwise {@link KeyPage#next} of the previous page
      * @param limit the approximate number of keys per page; must be positive
-     * @since 0.1.0
      */
     default CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
         var page = keys().stream()
@@ -166,10 +165,10 @@ public interface OpenJournal extends AutoCloseable {
     }
 
     /**
-     * Counts the keys that have a state, for display. The dashboard calls this on every refresh, so a journal that can
-     * be large should override it to return at once and to take neither time nor memory in proportion to the count. The
-     * result may be an estimate if there are more than a thousand keys, and may leave out keys that belong to no actor.
-     * The future completes on any thread, and fails with a {@link JournalException} if the journal can't be read.
+     * Counts the keys that have a state, for display. A journal that can be large should override it to return at once
+     * and to take neither time nor memory in proportion to the count. The result may be an estimate if there are more
+     * than a thousand keys, and may leave out keys that belong to no actor. The future completes on any thread, and
+     * fails with a {@link JournalException} if the journal can't be read.
      *
      * <p>The default implementation blocks while it calls {@link #keys}.
      */
@@ -191,9 +190,8 @@ public interface OpenJournal extends AutoCloseable {
      * yet.
      *
      * <p>A returned key becomes due again at {@code againMillis}, and keeps being returned until a new entry changes
-     * its wake-up time. A wake-up is therefore not lost if the caller crashes or fails to activate the actor. A key
-     * that has had a new entry in the meantime may be returned too early, so the activated actor must check its own
-     * state.
+     * its wake-up time. A key that has had a new entry in the meantime may be returned too early, so the activated
+     * actor must check its own state.
      *
      * @param nowMillis the current time, in milliseconds since the epoch
      * @param againMillis the time at which the returned keys become due again; later than {@code nowMillis}
@@ -214,8 +212,6 @@ public interface OpenJournal extends AutoCloseable {
     /**
      * Returns the kind of storage, for display: {@code "file"}, {@code "memory"}, {@code "PostgreSQL"}, or by default
      * {@code "custom"}.
-     *
-     * @since 0.1.0
      */
     default String kind() {
         return "custom";

@@ -20,7 +20,7 @@ public interface OpenSharedJournal extends OpenJournal {
      * Returns the generation of the storage, as this node last saw it. A generation is a period in which the storage
      * has lost no commits. It ends when the storage may have gone back in time, as in a failover to a lagging standby
      * or a restore from a backup. Each node then logs a warning, discards the state of its actors and recovers them
-     * from the storage. Safe to call from any thread, and must not block, because it is called for every message.
+     * from the storage. Safe to call from any thread, and must not block.
      *
      * <p>An implementation must meet these requirements:
      *

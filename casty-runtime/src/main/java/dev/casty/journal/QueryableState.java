@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record QueryableState(
         String type, @Nullable String behavior, @Nullable String json) {
-    /**
-     * The maximum length of the JSON document, in characters. Each change needs several times the document's size in
-     * memory, both in the application and in the database.
-     */
+    /** The maximum length of the JSON document, in characters. */
     public static final int MAX_CHARS = 1 << 20;
 
     /**

@@ -38,11 +38,7 @@ public final class QueryableStates {
         return queryableTypes().findAny().isPresent();
     }
 
-    /**
-     * Returns whether any of the classes with {@code @Queryable} state is {@code @Keyed}.
-     *
-     * @since 0.1.0
-     */
+    /** Returns whether any of the classes with {@code @Queryable} state is {@code @Keyed}. */
     public boolean haveKeys() {
         return queryableTypes().anyMatch(each -> each.key() != null);
     }
@@ -56,7 +52,6 @@ public final class QueryableStates {
      * Returns the parts of a {@code @Keyed} actor's key as unescaped text, or null for any other actor.
      *
      * @param key the actor's key in the journal
-     * @since 0.1.0
      */
     public @Nullable List<String> keyParts(String key, QueryableState state) {
         var type = byName.get(state.type());

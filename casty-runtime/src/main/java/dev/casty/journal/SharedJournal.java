@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /**
  * A journal that all nodes of a cluster use concurrently, such as a database. A durable clustered actor is then not
- * bound to any node, because whichever node runs it reads and writes its state in this journal.
+ * bound to any node.
  *
- * <p>The nodes agree on an owner for each actor, but a paused node may not have noticed that another node has taken
- * over. The journal rejects such a node's writes with fencing tokens; see {@link OpenSharedJournal#fence}.
+ * <p>A paused node may not have noticed that another node has taken over. The journal rejects such a node's writes with
+ * fencing tokens; see {@link OpenSharedJournal#fence}.
  *
  * @since 0.1.0
  */

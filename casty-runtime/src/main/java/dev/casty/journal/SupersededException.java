@@ -10,7 +10,7 @@ package dev.casty.journal;
 public final class SupersededException extends JournalException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the key and the rejected token. */
+    /** Creates an exception with this message. */
     public SupersededException(String message) {
         super(message);
     }

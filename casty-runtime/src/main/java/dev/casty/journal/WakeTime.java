@@ -10,8 +10,8 @@ import java.util.List;
 /**
  * Reads and writes an entry's wake time: the time at which its actor must be reactivated even if it receives no
  * message, for example because a reminder is due. The wake time is an optional {@value #BYTES}-byte prefix of the
- * payload, and most payloads don't have one. Only the last entry of a key counts; if it has no wake time, the actor
- * stays inactive until it receives a message.
+ * payload. Only the last entry of a key counts; if it has no wake time, the actor stays inactive until it receives a
+ * message.
  *
  * <p>All times are wall-clock times in epoch milliseconds.
  *
@@ -21,11 +21,7 @@ public final class WakeTime {
     /** The wake time of an actor that doesn't need to be reactivated. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /**
-     * The marker that the prefix contains in place of the actor's class name. Versions of Casty that predate wake times
-     * read it as an unknown class and reject the state, instead of silently dropping its reminders. It is part of the
-     * storage format.
-     */
+    /** The marker that the prefix contains in place of the actor's class name. It is part of the storage format. */
     public static final String AUTHOR = "(Casty with reminders)";
 
     /**

@@ -24,7 +24,7 @@ public final class ActorConstructor {
         this.parameterTypes = parameterTypes;
     }
 
-    /** Creates a signature. For generated code. */
+    /** Creates a signature. */
     public static ActorConstructor of(Class<?> actorClass, List<String> parameterNames, Class<?>... parameterTypes) {
         return new ActorConstructor(actorClass, List.copyOf(parameterNames), List.of(parameterTypes));
     }

@@ -5,14 +5,8 @@ import dev.casty.Mailbox;
 import dev.casty.Supervision;
 
 /**
- * The type and settings of an actor, without its constructor arguments, scope and passivation timeout. Actors with the
- * same class and settings can share one plan, so that each of them needs only one reference.
+ * The type and settings of an actor, without its constructor arguments, scope and passivation timeout.
  *
- * @param type the generated descriptor of the actor's class
- * @param supervision the supervision policy
- * @param mailbox the mailbox configuration
- * @param stashCapacity the maximum number of stashed messages
- * @param durable whether the state is persisted in a journal
  * @since 0.1.0
  */
 public record ActorPlan(

@@ -122,9 +122,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /**
-     * Returns the keys of the constructors that {@link #factory} supports. A key consists of the parameter types and
-     * names, as written by {@link Arguments}. The list is empty if the class was compiled by an older annotation
-     * processor that doesn't record them.
+     * Returns the keys of the constructors that {@link #factory} supports. The list is empty if the class was compiled
+     * by an older annotation processor that doesn't record them.
      */
     public List<String> constructors() {
         return List.of();

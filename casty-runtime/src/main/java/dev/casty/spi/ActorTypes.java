@@ -4,8 +4,7 @@ import java.util.List;
 
 /**
  * A generated {@link java.util.ServiceLoader} provider through which the runtime finds the actor types of a package, so
- * that it can spawn an actor from its stable name. The annotation processor generates a {@link ModuleAccess} for this
- * purpose in named modules; older versions generated a provider that lists the types.
+ * that it can spawn an actor from its stable name. Named modules use a {@link ModuleAccess}.
  *
  * @since 0.1.0
  */

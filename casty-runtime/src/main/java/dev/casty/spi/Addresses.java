@@ -12,8 +12,8 @@ import java.util.List;
 
 /**
  * Converts refs to serialized addresses and back. In a journal an address is a path, and in a cluster it can also
- * identify a node. The runtime implements this interface, and the codecs in {@link RefCodecs} call it. Each method
- * writes or reads one MessagePack value. Implementations are thread-safe.
+ * identify a node. The runtime implements this interface. Each method writes or reads one MessagePack value.
+ * Implementations are thread-safe.
  *
  * @since 0.1.0
  */

@@ -27,7 +27,7 @@ public interface Arguments {
     void write(Packer out);
 
     /**
-     * Returns arguments that always fail to serialize, because one of them has no codec. For generated code.
+     * Returns arguments that always fail to serialize, because one of them has no codec.
      *
      * @param what a description of the argument
      * @param path the path to the unserializable type, such as {@code sink -> OutputStream}
@@ -39,14 +39,14 @@ public interface Arguments {
         };
     }
 
-    /** Writes the array header and the constructor's key, and enters the array. For generated code. */
+    /** Writes the array header and the constructor's key, and enters the array. */
     static void begin(Packer out, String constructor, int arguments) {
         out.packArrayHeader(1 + arguments);
         out.enter();
         out.packString(constructor);
     }
 
-    /** Enters the array and returns the constructor's key. For generated code. */
+    /** Enters the array and returns the constructor's key. */
     static String begin(Unpacker in) {
         if (in.unpackArrayHeader() < 1) {
             throw new CodecException("expected a constructor and its arguments");
@@ -55,13 +55,13 @@ public interface Arguments {
         return in.unpackString();
     }
 
-    /** Leaves the array after the last argument has been read, and returns {@code factory}. For generated code. */
+    /** Leaves the array after the last argument has been read, and returns {@code factory}. */
     static <A> ActorFactory<A> end(Unpacker in, ActorFactory<A> factory) {
         in.leave();
         return factory;
     }
 
-    /** Creates the exception for a constructor that this version of the class doesn't have. For generated code. */
+    /** Creates the exception for a constructor that this version of the class doesn't have. */
     static CodecException unknown(String actor) {
         return new CodecException(
                 actor + " has no constructor on this node that accepts the arguments, or one of them can't be"

@@ -1,8 +1,7 @@
 package dev.casty.spi;
 
 /**
- * The dirty-checking strategy for a persisted field. The annotation processor picks the cheapest strategy that can't
- * miss a change.
+ * The dirty-checking strategy for a persisted field.
  *
  * @since 0.1.0
  */

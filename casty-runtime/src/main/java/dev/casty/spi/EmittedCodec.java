@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codec of a follower's {@link Emitted} messages, which may have several unrelated event types. For generated code.
- * Immutable.
+ * The codec of a follower's {@link Emitted} messages, which may have several unrelated event types. Immutable.
  *
  * <p>With one event type, the encoding is that of a record, and the event has the key {@code event}. With several, its
  * key is the stable name of its type. Both forms are always read, so a follower can gain or lose a type while events

@@ -22,7 +22,7 @@ public final class EventType {
         this.followers = followers;
     }
 
-    /** Creates a descriptor. For generated code. */
+    /** Creates a descriptor. */
     public static EventType of(MessageSet events, MessageCodecs codecs, int keep, Class<?>... followers) {
         return new EventType(new Protocol(events, codecs), keep, List.of(followers), null);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes an exception for a caller on another node. The codec doesn't handle the cause, which is serialized
- * separately and passed to {@link #read}. Implementations are stateless, because all threads share them.
+ * separately and passed to {@link #read}. Implementations are stateless.
  *
  * @param <E> the exact class of the exceptions; subclasses are not covered
  * @since 0.1.0
@@ -25,13 +25,13 @@ public interface ExceptionCodec<E extends Throwable> {
      */
     E read(Unpacker in, @Nullable Throwable cause);
 
-    /** Adapts an application's codec. For generated code. */
+    /** Adapts an application's codec. */
     static <E extends Throwable> ExceptionCodec<E> of(Codec<E> codec) {
         return of(codec, thrown -> thrown, (copy, cause) -> copy);
     }
 
     /**
-     * Returns a codec that serializes an exception as its constructor arguments. For generated code.
+     * Returns a codec that serializes an exception as its constructor arguments.
      *
      * @param codec the codec for the arguments
      * @param parts extracts the arguments from an exception

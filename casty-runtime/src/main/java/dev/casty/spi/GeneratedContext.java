@@ -20,8 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all generated contexts. It implements the methods that don't depend on the actor's messages and
- * behaviors, and provides untyped methods to which the generated, typed ones delegate.
+ * The base class of all generated contexts.
  *
  * @param <R> the actor's generated ref class
  * @since 0.1.0
@@ -200,7 +199,7 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
         cell.unbecome();
     }
 
-    /** Implements {@code call}: delivers a message, and passes its result to an {@code @OnResult} method. */
+    /** Implements {@code call}. */
     protected final void callActor(ActorRef receiver, Object message, Duration timeout) {
         cell.call(Objects.requireNonNull(receiver, "receiver"), Objects.requireNonNull(message, "message"), timeout);
     }
@@ -210,32 +209,32 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
         cell.call(Objects.requireNonNull(receiver, "receiver"), Objects.requireNonNull(message, "message"));
     }
 
-    /** Implements {@code schedule}: starts a one-shot timer. */
+    /** Implements {@code schedule}. */
     protected final Cancellable scheduleMessage(Duration delay, Object message) {
         return cell.schedule(delay, message);
     }
 
-    /** Implements {@code tick}: starts a fixed-rate timer that first fires after one interval. */
+    /** Implements {@code tick}. */
     protected final Cancellable tickMessage(Duration interval, Object message) {
         return cell.tick(interval, message);
     }
 
-    /** Implements {@code remind}: sets a one-shot reminder that fires after a delay. */
+    /** Implements {@code remind}. */
     protected final void remindOnce(String name, Duration delay, Object message) {
         cell.remind(name, delay, Duration.ZERO, message);
     }
 
-    /** Implements {@code remind}: sets a one-shot reminder that fires at the given time. */
+    /** Implements {@code remind}. */
     protected final void remindOnce(String name, Instant time, Object message) {
         cell.remind(name, time, Duration.ZERO, message);
     }
 
-    /** Implements {@code remindEvery}: sets a repeating reminder that first fires after one interval. */
+    /** Implements {@code remindEvery}. */
     protected final void remindAgain(String name, Duration interval, Object message) {
         cell.remind(name, interval, requirePositive(interval), message);
     }
 
-    /** Implements {@code remindEvery}: sets a repeating reminder that first fires at {@code first}. */
+    /** Implements {@code remindEvery}. */
     protected final void remindAgain(String name, Instant first, Duration interval, Object message) {
         cell.remind(name, first, requirePositive(interval), message);
     }
@@ -253,32 +252,32 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
         return interval;
     }
 
-    /** Implements {@code receiveTimeout}: sends the message whenever the actor has received no other for this long. */
+    /** Implements {@code receiveTimeout}. */
     protected final void receiveTimeoutMessage(Duration timeout, Object message) {
         cell.receiveTimeout(timeout, message);
     }
 
-    /** Implements {@code watch}: sends the message when the watched actor stops. */
+    /** Implements {@code watch}. */
     protected final void watchMessage(ActorRef ref, Object message) {
         cell.watch(ref, message);
     }
 
-    /** Implements {@code watchRecipient}: sends the message when the actor behind the recipient stops. */
+    /** Implements {@code watchRecipient}. */
     protected final void watchRecipientMessage(Recipient<?> recipient, Object message) {
         cell.watch(GeneratedRef.watchedBehind(recipient), message);
     }
 
-    /** Implements {@code become}: pushes a behavior onto the stack. */
+    /** Implements {@code become}. */
     protected final <B extends Behavior> void becomeBehavior(B behavior, Handlers<B> handlers) {
         cell.become(behavior, handlers);
     }
 
-    /** Implements {@code replace}: replaces the current behavior. */
+    /** Implements {@code replace}. */
     protected final <B extends Behavior> void replaceBehavior(B behavior, Handlers<B> handlers) {
         cell.replace(behavior, handlers);
     }
 
-    /** Implements {@code emit}: adds an event to the running handler's change. */
+    /** Implements {@code emit}. */
     protected final void emitEvent(Object event) {
         cell.emit(Objects.requireNonNull(event, "event"));
     }

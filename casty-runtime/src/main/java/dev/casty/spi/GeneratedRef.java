@@ -16,7 +16,7 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all generated refs. It implements the methods that don't depend on the actor's messages.
+ * The base class of all generated refs.
  *
  * @since 0.1.0
  */
@@ -46,7 +46,7 @@ public abstract class GeneratedRef implements ActorRef {
     protected abstract ActorType<?, ?> type();
 
     /**
-     * Returns the generated descriptor of the actor's class. For use by the runtime.
+     * Returns the generated descriptor of the actor's class.
      *
      * @hidden
      */
@@ -55,7 +55,7 @@ public abstract class GeneratedRef implements ActorRef {
     }
 
     /**
-     * Returns the ref to which a recipient sends, or null if it is not backed by a ref. For use by the runtime.
+     * Returns the ref to which a recipient sends, or null if it is not backed by a ref.
      *
      * @hidden
      */
@@ -68,7 +68,7 @@ public abstract class GeneratedRef implements ActorRef {
     }
 
     /**
-     * Returns the ref to watch for a recipient. For use by the runtime.
+     * Returns the ref to watch for a recipient.
      *
      * @throws IllegalArgumentException if the recipient is not backed by a ref
      * @hidden
@@ -86,7 +86,7 @@ public abstract class GeneratedRef implements ActorRef {
     }
 
     /**
-     * Returns this ref as a recipient of all of its messages. For use by the runtime.
+     * Returns this ref as a recipient of all of its messages.
      *
      * @hidden
      */
@@ -95,7 +95,7 @@ public abstract class GeneratedRef implements ActorRef {
     }
 
     /**
-     * Returns the target to which this ref sends. For use by the runtime.
+     * Returns the target to which this ref sends.
      *
      * @hidden
      */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The dispatch table of one behavior, which maps a message's number in the {@link MessageSet} to its handler method.
- * One stateless table is generated for the actor's base behavior, and one for each nested {@code Behavior}.
+ * Stateless.
  *
  * @param <T> the actor or behavior class that declares the handlers
  * @since 0.1.0
@@ -27,9 +27,7 @@ public abstract class Handlers<T> {
      * @param receiver the actor or behavior instance
      * @param message the message's number
      * @param body the message itself
-     * @param context the actor's context
      * @return the reply, or an {@link Outcome} if the handler doesn't return one
-     * @throws Throwable any exception from the handler
      */
     public abstract @Nullable Object handle(T receiver, int message, Object body, GeneratedContext<?> context)
             throws Throwable;

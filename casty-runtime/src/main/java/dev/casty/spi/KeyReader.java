@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reads the parts of a key from an actor's name. For generated code; not thread-safe. It accepts only what {@link
- * KeyWriter} writes, so that no key has two names, and otherwise throws {@link IllegalArgumentException}.
+ * Reads the parts of a key from an actor's name. Not thread-safe. It accepts only what {@link KeyWriter} writes, so
+ * that no key has two names, and otherwise throws {@link IllegalArgumentException}.
  *
  * @since 0.1.0
  */

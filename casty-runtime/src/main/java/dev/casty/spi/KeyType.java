@@ -28,7 +28,7 @@ public final class KeyType<R extends ActorRef> {
     private final Function<KeyReader, ActorSpec<R>> parser;
 
     /**
-     * Creates a descriptor. For generated code.
+     * Creates a descriptor.
      *
      * @param prefix the value of the annotation
      * @param parts the number of strings, integers, UUIDs and enums in the key
@@ -85,11 +85,7 @@ public final class KeyType<R extends ActorRef> {
         return spec;
     }
 
-    /**
-     * Returns the parts of the key in a name as unescaped text, or null if no key has that name.
-     *
-     * @since 0.1.0
-     */
+    /** Returns the parts of the key in a name as unescaped text, or null if no key has that name. */
     public @Nullable List<String> parts(String name) {
         if (parse(name) == null) {
             return null;

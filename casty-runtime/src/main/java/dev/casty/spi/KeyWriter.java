@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the name of a keyed actor from the parts of its key. For generated code; not thread-safe.
+ * Builds the name of a keyed actor from the parts of its key. Not thread-safe.
  *
  * <p>Names are stored, so this format never changes. Parts are separated by commas. In a string, a percent sign, a
  * slash and the ASCII control characters are percent-encoded, and so is a comma if the key has several parts.

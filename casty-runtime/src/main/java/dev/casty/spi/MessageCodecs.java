@@ -57,9 +57,8 @@ public final class MessageCodecs {
     /**
      * Returns the number of the message that a journal stored under this name, or -1 if the actor has no such message.
      *
-     * <p>Renaming an actor also changes the binary names of the messages and events nested in it. If no message has the
-     * stored name as its stable name, it is therefore matched with their {@linkplain Builder#alias aliases}, which are
-     * only read, never written.
+     * <p>If no message has the stored name as its stable name, it is matched with their
+     * {@linkplain Builder#alias aliases}, which are only read, never written.
      */
     public static int numberOfStored(ActorType<?, ?> type, String storedName) {
         int number = type.codecs().numberOf(storedName);
@@ -153,7 +152,7 @@ public final class MessageCodecs {
     }
 
     /**
-     * Returns a placeholder codec for an unserializable type, which throws whenever it is used. For generated code.
+     * Returns a placeholder codec for an unserializable type, which throws whenever it is used.
      *
      * @param what a description of the type
      * @param path the path to the type that causes the problem, such as {@code Add.sink -> OutputStream}
@@ -163,7 +162,7 @@ public final class MessageCodecs {
         return new Unencodable<>(what + " is not serializable: " + reason + " (" + path + ")");
     }
 
-    /** Casts a codec to a type that differs only in its wildcards. For generated code. */
+    /** Casts a codec to a type that differs only in its wildcards. */
     @SuppressWarnings("unchecked") // a deserialized value is not shared, so the cast is safe
     public static <T> Codec<T> withWildcards(Codec<?> codec) {
         return (Codec<T>) codec;
@@ -184,7 +183,7 @@ public final class MessageCodecs {
         }
     }
 
-    /** A builder for {@link MessageCodecs}. For generated code. */
+    /** A builder for {@link MessageCodecs}. */
     public static final class Builder {
         private final List<Entry> entries = new ArrayList<>();
         private final List<ExceptionType<?>> exceptions = new ArrayList<>();

@@ -6,11 +6,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The numbered set of message classes that an actor accepts. It is a hash table from class to number, so the lookup
- * time doesn't depend on the number of messages. Immutable.
+ * The numbered set of message classes that an actor accepts. Immutable.
  *
- * <p>The table contains only the declared classes. An instance of a subclass is matched by a linear search in numbering
- * order, in which subclasses precede their superclasses.
+ * <p>An instance of a subclass matches the first of its superclasses in numbering order.
  *
  * @since 0.1.0
  */
@@ -41,7 +39,7 @@ public final class MessageSet {
         }
     }
 
-    /** Returns an empty builder. For generated code. */
+    /** Returns an empty builder. */
     public static Builder builder() {
         return new Builder();
     }

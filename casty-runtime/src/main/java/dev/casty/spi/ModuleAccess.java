@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Gives the runtime access to the actors in a named module that doesn't open their packages. A subclass is generated in
  * each package that has actors, and the module grants access to the runtime alone by declaring it as a provider of
- * {@link ActorTypes}. The generated class doesn't depend on which actors the package contains.
+ * {@link ActorTypes}.
  *
  * @since 0.1.0
  */

@@ -4,7 +4,7 @@ import dev.casty.InvalidKeyException;
 import java.util.Objects;
 
 /**
- * The validated identity of a {@code once} request. For generated code.
+ * The validated identity of a {@code once} request.
  *
  * @since 0.1.0
  */
@@ -52,7 +52,7 @@ public final class OnceKey {
     }
 
     /**
-     * A message with its key. For use by the runtime.
+     * A message with its key.
      *
      * @param name the id or the source
      * @param number the position in the source; negative for an id

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An actor factory for a constructor with {@code @Provided} parameters. For generated code.
+ * An actor factory for a constructor with {@code @Provided} parameters.
  *
  * @param <A> the actor's class
  * @since 0.1.0

@@ -5,8 +5,6 @@ import dev.casty.Behavior;
 /**
  * A behavior that was recovered from a journal, with its dispatch table.
  *
- * @param behavior the behavior instance
- * @param handlers the behavior's dispatch table
  * @since 0.1.0
  */
 public record Restored<B extends Behavior>(B behavior, Handlers<B> handlers) {}

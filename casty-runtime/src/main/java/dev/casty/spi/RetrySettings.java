@@ -34,7 +34,7 @@ public final class RetrySettings {
         abortOn = List.copyOf(builder.abortOn);
     }
 
-    /** Returns a builder with no values set. For generated code. */
+    /** Returns a builder with no values set. */
     public static Builder builder() {
         return new Builder();
     }

@@ -36,12 +36,12 @@ public final class ViewColumn {
         this.constantNames = constantNames;
     }
 
-    /** Creates a column whose values have a boxed type, or another supported class of the JDK. For generated code. */
+    /** Creates a column whose values have a boxed type, or another supported class of the JDK. */
     public static ViewColumn of(String name, Class<?> type, boolean isIndexed) {
         return new ViewColumn(name, type, isIndexed, List.of(), List.of());
     }
 
-    /** Creates a column that stores the stable names of an enum's constants. For generated code. */
+    /** Creates a column that stores the stable names of an enum's constants. */
     public static ViewColumn ofEnum(String name, Object[] constants, boolean isIndexed, String... stableNames) {
         return new ViewColumn(name, String.class, isIndexed, List.of(constants), List.of(stableNames));
     }

@@ -12,7 +12,7 @@ package dev.casty.stream;
 public final class EventPositionException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the actor, the position and the reason. */
+    /** Creates an exception with this message. */
     public EventPositionException(String message) {
         super(message);
     }

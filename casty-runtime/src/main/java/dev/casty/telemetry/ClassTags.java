@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Names classes in metric tags, so that the metrics of different classes are never added together. A class is named
- * without its package, such as {@code Cart.Add}. Once two classes with the same such name have been seen, both are named
- * with their packages, whichever came first. Thread-safe.
+ * without its package, such as {@code Cart.Add}. Once two classes with the same such name have been seen, both are
+ * named with their packages. Thread-safe.
  *
  * @since 0.1.0
  */

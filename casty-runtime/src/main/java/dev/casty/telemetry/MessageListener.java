@@ -4,10 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listener that is notified of each message, for tracing and latency metrics. {@link #sent} is called on the sender's
- * thread, {@link #begun} and {@link #ended} on the receiver's thread around the handler, and {@link #answered} when an
- * ask completes. This covers sends, asks, timers, reminders, {@code pipeToSelf} callbacks and {@code watch}
- * notifications. Messages that were already in flight when the listener was registered are not reported.
+ * A listener that is notified of each message, for tracing and latency metrics. It covers sends, asks, timers,
+ * reminders, {@code pipeToSelf} callbacks and {@code watch} notifications.
  *
  * <p><b>Context propagation.</b> The value that {@link #sent} returns is passed to {@link #begun}. A timer counts as
  * sent when it is set, and a {@code pipeToSelf} callback when {@code pipeToSelf} is called. A message keeps its context
@@ -36,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface MessageListener extends SystemListener {
     /**
-     * Returns whether a sample of the messages is enough for this listener, which is much cheaper under load. The
-     * sample is the first 500 messages to each actor class in every 50 ms, so nothing is skipped below a steady rate of
-     * 10,000 per second. Sampling takes effect only if all registered message listeners allow it, and the counts in
-     * {@link dev.casty.ActorSystem#figures} are exact either way.
+     * Returns whether a sample of the messages is enough for this listener, which is much cheaper under load. Nothing
+     * is skipped below a steady rate of 10,000 messages per second and actor class. Sampling takes effect only if all
+     * registered message listeners allow it, and the counts in {@link dev.casty.ActorSystem#figures} are exact either
+     * way.
      *
      * <p>This method is evaluated when listeners are registered or removed. The default returns false.
      */
@@ -59,9 +57,9 @@ public interface MessageListener extends SystemListener {
 
     /**
      * Serializes a context for a message to another node. For OpenTelemetry, these are the entries that a propagator
-     * injects, such as {@code traceparent}. Because they are sent with every message, all listeners together are
-     * limited to 16 entries of at most 8,192 characters each, including the key. Entries beyond these limits are
-     * dropped. The default returns an empty map, which propagates nothing.
+     * injects, such as {@code traceparent}. All listeners together are limited to 16 entries of at most 8,192
+     * characters each, including the key. Entries beyond these limits are dropped. The default returns an empty map,
+     * which propagates nothing.
      *
      * @param context the value that {@link #sent} returned
      */

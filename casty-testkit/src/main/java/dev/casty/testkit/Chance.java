@@ -25,7 +25,7 @@ public final class Chance {
         this.decisions = decisions;
     }
 
-    /** Returns {@code true} with a probability of one in four. Use it to inject occasional faults. */
+    /** Returns {@code true} with a probability of one in four. */
     public boolean sometimes() {
         return upTo(ONE_IN - 1) == ONE_IN - 1;
     }

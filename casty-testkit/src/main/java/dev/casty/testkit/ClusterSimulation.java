@@ -92,8 +92,6 @@ public final class ClusterSimulation implements AutoCloseable {
     /**
      * Sets the memory budget of each node from now on, including those that start later. See
      * {@link Simulation#memoryBudget}.
-     *
-     * @since 0.1.0
      */
     public ClusterSimulation memoryBudget(long bytes) {
         nodes.overrideMemoryBudget(bytes);
@@ -193,8 +191,6 @@ public final class ClusterSimulation implements AutoCloseable {
     /**
      * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It reads on the ref's node, and
      * gets nothing more once that node is killed.
-     *
-     * @since 0.1.0
      */
     public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
         return EventProbe.subscribe(scheduler, events);
@@ -451,10 +447,7 @@ public final class ClusterSimulation implements AutoCloseable {
         storage.database().setStallProbability(share);
     }
 
-    /**
-     * Sets how long the shared journal spends on each request of a node before it starts the next, to simulate a
-     * database on a busy machine.
-     */
+    /** Sets how long the shared journal spends on each request of a node before it starts the next. */
     public void slowJournal(Duration each) {
         noteFault("the journal takes " + each.toMillis() + " ms for each request");
         storage.database().setServiceTime(each.toNanos());

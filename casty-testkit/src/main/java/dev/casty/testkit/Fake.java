@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * var bank = sim.fake("bank", BankRef.class).answer(Bank.Charge.class, charge -> new Bank.Receipt(charge.id()));
  * }</pre>
  *
- * <p>Other actors reach the fake by its name or through {@link #ref()}, just as they would reach the real actor. The
- * fake records every message that it receives, for the assertions that it inherits from {@link Inbox}. It represents an
- * external system, so its stubs and recorded messages survive a crash or restart of the simulated system.
+ * <p>Other actors reach the fake by its name or through {@link #ref()}. The fake records every message that it
+ * receives, for the assertions that it inherits from {@link Inbox}. It represents an external system, so its stubs and
+ * recorded messages survive a crash or restart of the simulated system.
  *
  * <p>If several stubs match a message, the most recent one applies. An ask without a matching stub fails, unless its
  * message has no reply type.
@@ -54,13 +54,11 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
     }
 
     /**
-     * Stubs the reply to messages of the given type. If {@code answer} throws an exception, the ask fails with an
-     * {@link dev.casty.ActorFailedException} that has it as its cause, or with the exception itself if the actor
-     * declares it as a refusal. If it throws an {@link AssertionError} or
-     * returns a reply of the wrong type, the test fails.
+     * Stubs the reply to messages of the given type. If {@code answer} throws an exception, the ask fails as described
+     * for {@link Answer}. If it throws an {@link AssertionError} or returns a reply of the wrong type, the test fails.
      *
      * @param type a message class, or a common supertype of several
-     * @param answer computes the reply. Its result is ignored for messages without a reply type
+     * @param answer computes the reply
      * @return this fake
      */
     public <M> Fake<R> answer(Class<M> type, Answer<? super M> answer) {

@@ -8,8 +8,7 @@ import dev.casty.testkit.stub.StubActor;
 
 /**
  * A {@link Recipient} that records the messages it receives, for the assertions that it inherits from {@link Inbox}.
- * Pass it wherever an actor expects a recipient, such as the reply-to field of a message. Create one with
- * {@link Simulation#probe}.
+ * Create one with {@link Simulation#probe}.
  *
  * <p>A probe can be stored in the state of a durable actor and sent to other nodes, provided that some actor class of
  * the application accepts messages of type {@code M}. Otherwise the messages have no codec, and the probe works only

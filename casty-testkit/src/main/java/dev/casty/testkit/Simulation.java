@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A deterministic simulation of an actor system in virtual time. A seed determines every scheduling decision: which
  * actor runs next, how many messages it handles in one turn, and when a due timer fires. The same seed produces the
- * same run, so a failure can be replayed. In a JUnit test, use {@link CastyTest} to get an instance.
+ * same run. In a JUnit test, use {@link CastyTest} to get an instance.
  *
  * <p>The test drives the simulation. Actors run only while the test waits in an {@code ask}, expects a message, calls a
  * method such as {@link #advance}, {@link #runUntilIdle} or {@link #await}, or closes the system. Virtual time advances
- * only when no actor can make progress. A handler may block in an ask, and other actors run in the meantime, as they
- * would on real threads. The default ask timeout is 5 s of virtual time.
+ * only when no actor can make progress. Other actors run while a handler blocks in an ask. The default ask timeout is 5
+ * s of virtual time.
  *
  * <p>A spec with a {@link dev.casty.cluster.ClusterScope} runs as a local actor, and is passivated as its scope
  * specifies. Its messages are not serialized, it has no fencing token, and a singleton is not restarted automatically.
@@ -124,8 +124,7 @@ public final class Simulation implements AutoCloseable {
 
     /**
      * Runs a test in a new simulation without a journal, and closes the simulation afterwards. The test runs on a
-     * virtual thread, which is faster than driving the simulation from a platform thread, and this method blocks until
-     * it has finished.
+     * virtual thread, and this method blocks until it has finished.
      *
      * @throws AssertionError if the test throws. The message names the seed, and the cause is the original exception
      */
@@ -247,7 +246,6 @@ public final class Simulation implements AutoCloseable {
      *
      * @return this simulation
      * @throws IllegalArgumentException if {@code bytes} is not positive
-     * @since 0.1.0
      */
     public Simulation memoryBudget(long bytes) {
         memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
@@ -280,8 +278,8 @@ public final class Simulation implements AutoCloseable {
     }
 
     /**
-     * Shifts the wall clock by the given amount, as an operator or an NTP adjustment might. A negative amount moves it
-     * back. Reminders follow the wall clock, whereas timers, timeouts and {@link #now} are unaffected.
+     * Shifts the wall clock by the given amount. A negative amount moves it back. Reminders follow the wall clock,
+     * whereas timers, timeouts and {@link #now} are unaffected.
      */
     public void setClock(Duration by) {
         clock.shift(by.toMillis());
@@ -327,8 +325,6 @@ public final class Simulation implements AutoCloseable {
     /**
      * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It gets nothing more after a
      * {@link #crash}.
-     *
-     * @since 0.1.0
      */
     public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
         return EventProbe.subscribe(scheduler, events);
@@ -370,8 +366,8 @@ public final class Simulation implements AutoCloseable {
     }
 
     /**
-     * Shuts the system down gracefully and starts a new one on the same journal, as a redeployment would. As after a
-     * {@link #crash}, spawn the actors again.
+     * Shuts the system down gracefully and starts a new one on the same journal. As after a {@link #crash}, spawn the
+     * actors again.
      */
     public void restart() {
         run.trace().note("the system is closed, and another one starts");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * One run of a {@link CastyTest}, whose simulation is created when a parameter first needs it. This class is not part
- * of the API; it is public because the JUnit extension is in another package.
+ * of the API.
  *
  * @hidden
  *

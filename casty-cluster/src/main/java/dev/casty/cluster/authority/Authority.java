@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The coordination store in which the nodes of a cluster record who owns which actors. It consists of named
  * compare-and-set registers, which must be linearizable: each operation takes effect atomically, at some point between
- * the call and the completion of its future. A consensus service or a database can provide such registers. This
- * interface is unrelated to the certificate authority in {@link dev.casty.cluster.ClusterTls}.
+ * the call and the completion of its future. This interface is unrelated to the certificate authority in
+ * {@link dev.casty.cluster.ClusterTls}.
  *
  * <p>By default, the cluster's {@linkplain dev.casty.cluster.ClusterConfig#founders founders} or its shared journal
  * provide the authority. Use {@link dev.casty.cluster.ClusterConfig.Builder#authority} to supply another

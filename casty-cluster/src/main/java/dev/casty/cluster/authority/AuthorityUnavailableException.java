@@ -10,7 +10,7 @@ package dev.casty.cluster.authority;
 public final class AuthorityUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception whose message names the register and the reason for the failure. */
+    /** Creates an exception with this message. */
     public AuthorityUnavailableException(String message) {
         super(message);
     }

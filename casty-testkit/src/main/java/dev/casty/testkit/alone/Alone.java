@@ -47,8 +47,6 @@ public final class Alone<C extends GeneratedContext<?>> {
     /**
      * Creates an instance for an actor with the given name. A keyed actor whose followers share its key needs the name of
      * that key, such as {@code "cart-ada"}.
-     *
-     * @since 0.1.0
      */
     public static <C extends GeneratedContext<?>> Alone<C> with(Class<C> context, String name) {
         return new Alone<>(Objects.requireNonNull(context, "context"), Objects.requireNonNull(name, "name"));
@@ -101,8 +99,6 @@ public final class Alone<C extends GeneratedContext<?>> {
     /**
      * Returns the events emitted so far, in order. Each one advances {@code ctx.position()}, and is recorded as an
      * {@link Effect.Delivered} for each of its followers.
-     *
-     * @since 0.1.0
      */
     public List<Object> events() {
         return log.events();

@@ -33,7 +33,7 @@ public final class Linearizability {
     }
 
     /**
-     * Checks the operations of each key against the model, with a limit of {@code mostSteps} model steps per key.
+     * Like the other overload, with a limit of {@code mostSteps} model steps per key.
      *
      * @return the result; call {@link Report#orThrow} to fail a test on a violation
      */

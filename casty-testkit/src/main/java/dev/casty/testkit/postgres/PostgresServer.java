@@ -23,10 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The server runs with {@code fsync=off} unless it is started with {@code fsync=on}. Committed transactions
  * therefore survive {@link #kill}, but not a crash of the machine.
  *
- * <p>It uses the locally installed binaries, from the {@code PATH} or from Debian's {@code /usr/lib/postgresql}.
- * {@link #isInstalled} reports whether they exist, and {@link #MISSING} explains how to install them. A POSIX system is
- * required. If the JVM runs as root, the server runs as the user {@code postgres} or {@code nobody}, through
- * {@code setpriv}.
+ * <p>It uses the locally installed binaries, from the {@code PATH} or from Debian's {@code /usr/lib/postgresql}. A
+ * POSIX system is required. If the JVM runs as root, the server runs as the user {@code postgres} or {@code nobody},
+ * through {@code setpriv}.
  *
  * @since 0.1.0
  */
