@@ -86,21 +86,23 @@ public interface ActorContext<R extends ActorRef> {
     void deleteState();
 
     /**
-     * Rewrites this durable actor's storage to its current fields when the running handler returns, so clear the fields that must
-     * go first. It can be combined with {@link #deleteState}.
+     * Rewrites this durable actor's storage to its current fields when the running handler returns, so clear the fields
+     * that must go first. It can be combined with {@link #deleteState}.
      *
      * <ul>
      *   <li>Earlier entries, the events kept for readers and outdated SQL rows are removed. Stored fields that the
      *       class lacks are kept, unless they are {@code @Sensitive} or {@code @Dropped}.
-     *   <li>Stored replies are removed. A repeated {@code once} request fails with a {@link NoReplyException}, and doesn't run.
+     *   <li>Stored replies are removed. A repeated {@code once} request fails with a {@link NoReplyException}, and
+     *       doesn't run.
      *   <li>Logged events lose their {@code @Sensitive} components, which projections then see as null, zero or empty.
      *   <li>A dead letter loses those components too. If it has none, it is kept whole until it is resent or dropped.
-     *   <li>Pending deliveries, calls, stashed messages and reminders are still carried out, and removed within seconds afterward.
+     *   <li>Pending deliveries, calls, stashed messages and reminders are still carried out, and removed within seconds
+     *       afterward.
      * </ul>
      *
-     * <p>On PostgreSQL, the rows are rewritten before the handler's reply is sent. The files of a file journal lose the old
-     * values at the next {@linkplain dev.casty.inspect.Operations#scrub scrub}. The handler fails if a logged event can't be
-     * created without its sensitive components.
+     * <p>On PostgreSQL, the rows are rewritten before the handler's reply is sent. The files of a file journal lose the
+     * old values at the next {@linkplain dev.casty.inspect.Operations#scrub scrub}. The handler fails if a logged event
+     * can't be created without its sensitive components.
      *
      * @throws IllegalStateException if the actor is not durable
      */
@@ -201,9 +203,10 @@ public interface ActorContext<R extends ActorRef> {
      * ctx.compensate(hotel).send(new Hotel.Cancel(id));
      * }</pre>
      *
-     * <p>It is retried until it is handled or an operator drops it, whatever limits or excluded exceptions the handler's
-     * {@link dev.casty.annotation.Retry} has, and also after the receiver has stashed it. It shares its channel with
-     * this actor's other deliveries and calls to that receiver, so it never overtakes the step that it undoes.
+     * <p>It is retried until it is handled or an operator drops it, whatever limits or excluded exceptions the
+     * handler's {@link dev.casty.annotation.Retry} has, and also after the receiver has stashed it. It shares its
+     * channel with this actor's other deliveries and calls to that receiver, so it never overtakes the step that it
+     * undoes.
      *
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
@@ -214,8 +217,9 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
-     * Like {@link #deliverTo}, but never creates the receiver, so a mistyped key leaves no actor behind. If the receiver
-     * has no state when the message arrives, it is not retried, and stays in this actor's state as a dead letter.
+     * Like {@link #deliverTo}, but never creates the receiver, so a mistyped key leaves no actor behind. If the
+     * receiver has no state when the message arrives, it is not retried, and stays in this actor's state as a dead
+     * letter.
      *
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if this actor is not durable
@@ -261,9 +265,9 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
-     * In an {@code @OnResult} method, returns the exception behind a {@link Result.Refused}, with its fields and causes.
-     * It is empty for any other result or message, if the exception is not serializable, and if the call was handled by
-     * a release of Casty that stores only the reason.
+     * In an {@code @OnResult} method, returns the exception behind a {@link Result.Refused}, with its fields and
+     * causes. It is empty for any other result or message, if the exception is not serializable, and if the call was
+     * handled by a release of Casty that stores only the reason.
      *
      * @throws IllegalStateException if no message is being handled
      */
@@ -272,8 +276,8 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
-     * Returns the number of this actor's calls whose results it has yet to handle, not counting the result that it is handling now. It is
-     * zero in the {@code @OnResult} method for the last of many calls.
+     * Returns the number of this actor's calls whose results it has yet to handle, not counting the result that it is
+     * handling now. It is zero in the {@code @OnResult} method for the last of many calls.
      */
     default int openCalls() {
         return 0;

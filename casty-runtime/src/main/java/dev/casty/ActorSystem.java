@@ -75,8 +75,8 @@ public interface ActorSystem extends AutoCloseable {
      * Prepares a transaction over durable keyed actors, which change together or not at all. Does not block.
      *
      * @param participants the actors that the transaction may ask, in any order
-     * @throws IllegalArgumentException if there are none or more than {@value TransactionBuilder#MAX_PARTICIPANTS}, or if one
-     *     is not a durable keyed actor of this system
+     * @throws IllegalArgumentException if there are none or more than {@value TransactionBuilder#MAX_PARTICIPANTS}, or
+     *     if one is not a durable keyed actor of this system
      * @throws UnsupportedOperationException if the storage can't commit several actors together, as with replicas
      */
     default TransactionBuilder transaction(ActorRef... participants) {
@@ -237,8 +237,8 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
-         * Sets the estimated heap, in bytes, that durable {@code @Keyed} actors may take. By default, all systems in the
-         * JVM share a third of the maximum heap. {@code Long.MAX_VALUE} turns the budget off.
+         * Sets the estimated heap, in bytes, that durable {@code @Keyed} actors may take. By default, all systems in
+         * the JVM share a third of the maximum heap. {@code Long.MAX_VALUE} turns the budget off.
          *
          * <p>When the budget is nearly full, the least recently used actors are passivated before their idle time, and
          * activations wait if that doesn't keep up. Actors with unfinished work stay in memory, and those with an

@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * stored until then, and one that arrives late is refused. If the method refuses the message, the saga keeps waiting.
  * If it throws a {@code StepRefusedException}, its changes are committed and the saga is undone.
  *
- * <p>If the method throws anything else, a delivered message is retried without a limit, unless the method's {@link Retry} sets one.
+ * <p>If the method throws anything else, a delivered message is retried without a limit, unless the method's
+ * {@link Retry} sets one.
  *
  * @since 0.1.0
  */

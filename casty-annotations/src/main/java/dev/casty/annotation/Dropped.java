@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Discards the stored values of removed fields or record components. Without this annotation Casty keeps them, because a
- * removal can't be distinguished from a rollback, and a handler fails if its change would lose one. If the module has a
- * {@code casty.schema} file, such a removal is a compile error.
+ * Discards the stored values of removed fields or record components. Without this annotation Casty keeps them, because
+ * a removal can't be distinguished from a rollback, and a handler fails if its change would lose one. If the module has
+ * a {@code casty.schema} file, such a removal is a compile error.
  *
  * <pre>{@code
  * @Dropped("note")

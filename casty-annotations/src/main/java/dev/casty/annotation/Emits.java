@@ -24,9 +24,9 @@ public @interface Emits {
     Class<?> value();
 
     /**
-     * How many of its newest events the actor keeps for readers, from 1 to 100,000. It keeps fewer if they exceed 1 MiB. A
-     * reader that falls further behind gets an error, and a larger number makes the state slower to load. Followers don't
-     * depend on this limit. With an {@link EventLog}, the default is 100.
+     * How many of its newest events the actor keeps for readers, from 1 to 100,000. It keeps fewer if they exceed 1
+     * MiB. A reader that falls further behind gets an error, and a larger number makes the state slower to load.
+     * Followers don't depend on this limit. With an {@link EventLog}, the default is 100.
      */
     int keep() default 1_000;
 
@@ -36,9 +36,9 @@ public @interface Emits {
      * event is retried too. If a follower deletes its state while an event is stashed, that event is kept as a dead
      * letter.
      *
-     * <p>For each event class, a follower must have a handler for that class or for {@code Emitted<E>}, or list the class
-     * in {@link Ignores}. Each part of the follower's key is the event's component with the same name and type, or else
-     * that part of the emitter's key, or else the component with that {@link StableName} and type.
+     * <p>For each event class, a follower must have a handler for that class or for {@code Emitted<E>}, or list the
+     * class in {@link Ignores}. Each part of the follower's key is the event's component with the same name and type,
+     * or else that part of the emitter's key, or else the component with that {@link StableName} and type.
      */
     Class<?>[] to() default {};
 }

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the method that returns the result of a completed {@link Saga}. It is called for each request, and must not change the
- * fields. Without one, the result is the saga's final status.
+ * Marks the method that returns the result of a completed {@link Saga}. It is called for each request, and must not
+ * change the fields. Without one, the result is the saga's final status.
  *
  * @since 0.1.0
  */

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Limits how often a handler runs, across all keys and nodes. It applies to the deliveries and calls that a non-durable actor
- * receives, and to the steps and undo methods of a {@link Saga}, but not to plain sends and asks.
+ * Limits how often a handler runs, across all keys and nodes. It applies to the deliveries and calls that a non-durable
+ * actor receives, and to the steps and undo methods of a {@link Saga}, but not to plain sends and asks.
  *
  * <pre>{@code
  * @On
@@ -16,8 +16,8 @@ import java.lang.annotation.Target;
  * void send(Mail mail) { ... }
  * }</pre>
  *
- * <p>Every attempt needs a permit, including a retry. Waiting for one is not a failure, but counts toward a call's deadline and a
- * step's timeout. Handlers that use the same name share the limit, and must declare the same values. The
+ * <p>Every attempt needs a permit, including a retry. Waiting for one is not a failure, but counts toward a call's
+ * deadline and a step's timeout. Handlers that use the same name share the limit, and must declare the same values. The
  * values can be overridden by configuration; see {@code LimitOverride}.
  *
  * @since 0.1.0

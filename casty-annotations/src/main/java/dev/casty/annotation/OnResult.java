@@ -9,9 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Marks the method of a {@link Durable} actor that receives the results of its calls to another actor.
  *
- * <p>The method is {@code void}. It takes the message of the call, a {@code Result<R>} where {@code R} is the receiver's
- * reply type ({@code Void} if there is none), and optionally the generated context. For each such method, the context
- * gets the methods {@code call(receiver, message, timeout)} and {@code call(receiver, message)}, which has no deadline.
+ * <p>The method is {@code void}. It takes the message of the call, a {@code Result<R>} where {@code R} is the
+ * receiver's reply type ({@code Void} if there is none), and optionally the generated context. For each such method,
+ * the context gets the methods {@code call(receiver, message, timeout)} and {@code call(receiver, message)}, which has
+ * no deadline.
  *
  * <pre>{@code
  * @OnResult(Hotel.class)
@@ -19,8 +20,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Every call has exactly one result, which is committed with this method's change. The method belongs to the actor's
- * class and applies in every behavior. If it throws, it is called again with the same result, with backoff and without a
- * limit.
+ * class and applies in every behavior. If it throws, it is called again with the same result, with backoff and without
+ * a limit.
  *
  * @since 0.1.0
  */

@@ -21,8 +21,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Each {@link On} method takes an event or a {@code Logged} event, and optionally the transaction's
- * {@code java.sql.Connection}. Every event of the emitters needs a handler, or an entry in {@link Ignores}. A handler may
- * run again after a rollback, so it must have no effect outside the transaction. In Spring Boot, a bean with this
+ * {@code java.sql.Connection}. Every event of the emitters needs a handler, or an entry in {@link Ignores}. A handler
+ * may run again after a rollback, so it must have no effect outside the transaction. In Spring Boot, a bean with this
  * annotation is started automatically.
  *
  * @since 0.1.0
@@ -41,27 +41,27 @@ public @interface Projection {
     Class<?>[] of();
 
     /**
-     * The number of transactions that may run in parallel, from 1 to 64. Only the events of one partition are applied in the
-     * order of the log; see {@link #partitionBy}. With more than one, the class must be thread-safe. A changed number takes
-     * effect at the next rebuild.
+     * The number of transactions that may run in parallel, from 1 to 64. Only the events of one partition are applied
+     * in the order of the log; see {@link #partitionBy}. With more than one, the class must be thread-safe. A changed
+     * number takes effect at the next rebuild.
      */
     int partitions() default 1;
 
     /**
-     * The name of the partition key, such as {@code "customer"}. Events with the same key are applied in the order of the
-     * log. If the emitter's {@link Keyed} annotation has this name, an event's key is that of its emitter, which must
-     * have a single part. Every other event that has a handler needs a component with this name, which is a string, an
-     * {@code int}, a {@code long} or a UUID, and is not {@link Sensitive}. Keys are compared as text.
+     * The name of the partition key, such as {@code "customer"}. Events with the same key are applied in the order of
+     * the log. If the emitter's {@link Keyed} annotation has this name, an event's key is that of its emitter, which
+     * must have a single part. Every other event that has a handler needs a component with this name, which is a
+     * string, an {@code int}, a {@code long} or a UUID, and is not {@link Sensitive}. Keys are compared as text.
      *
-     * <p>By default, a projection of one class is partitioned by {@linkplain #EMITTER emitter}, and a projection of several
-     * classes runs as one partition. A key can be added at any time. Changing or removing it needs a rebuild, unless the
-     * projection has caught up.
+     * <p>By default, a projection of one class is partitioned by {@linkplain #EMITTER emitter}, and a projection of
+     * several classes runs as one partition. A key can be added at any time. Changing or removing it needs a rebuild,
+     * unless the projection has caught up.
      */
     String partitionBy() default "";
 
     /**
-     * The largest number of events that share a transaction, from 1 to 1,000. Use 1 if a handler depends on the end of its
-     * transaction in a way that Casty can't detect, as with {@code SET LOCAL} in a stored function or an SQL file.
+     * The largest number of events that share a transaction, from 1 to 1,000. Use 1 if a handler depends on the end of
+     * its transaction in a way that Casty can't detect, as with {@code SET LOCAL} in a stored function or an SQL file.
      */
     int batchSize() default 1_000;
 }

@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a new component of a message that its receiver must not ignore during a rolling deployment. A node whose release
- * lacks the component rejects a message in which it is neither null nor a primitive false or zero. An ask then fails as not processed, a
- * plain send becomes a dead letter, and a delivery is retried until the receiver has been upgraded.
+ * Marks a new component of a message that its receiver must not ignore during a rolling deployment. A node whose
+ * release lacks the component rejects a message in which it is neither null nor a primitive false or zero. An ask then
+ * fails as not processed, a plain send becomes a dead letter, and a delivery is retried until the receiver has been
+ * upgraded.
  *
  * <p>The annotation is recorded with stored messages and events, so the same holds for those after a rollback, and an
  * actor whose state has such a value doesn't start. It may be removed once no earlier release can run.

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Takes a step out of a {@link Saga} without stranding the sagas that are running. A saga that reaches the step skips it, whereas one
- * that has begun it finishes it and can still undo it. Delete the method once all sagas that started before its
- * retirement have ended.
+ * Takes a step out of a {@link Saga} without stranding the sagas that are running. A saga that reaches the step skips
+ * it, whereas one that has begun it finishes it and can still undo it. Delete the method once all sagas that started
+ * before its retirement have ended.
  *
  * @since 0.1.0
  */
@@ -21,9 +21,9 @@ public @interface Retired {
     String NOTHING = "-";
 
     /**
-     * The name of the step that takes over this step's work, or {@link #NOTHING}. Each saga runs exactly one of the two: it skips the
-     * replacement if it has run this step, and still runs this step if it was already past the replacement. The schema
-     * check requires a value as soon as the saga gets a new step.
+     * The name of the step that takes over this step's work, or {@link #NOTHING}. Each saga runs exactly one of the
+     * two: it skips the replacement if it has run this step, and still runs this step if it was already past the
+     * replacement. The schema check requires a value as soon as the saga gets a new step.
      */
     String replacedBy() default "";
 }

@@ -19,9 +19,9 @@ import java.lang.annotation.Target;
  * and messages. Casty's log lines and exceptions name a message by its class and don't include its contents, but Casty
  * has no control over what the application's own {@code toString()} methods and exceptions reveal.
  *
- * <p>The value is still written to the journal and sent to other nodes. An erasure removes the annotated components, and no
- * others, from an actor's logged events and dead letters. The annotation is recorded with the data, so a release that lacks the
- * field or component erases it too. On a class or interface, it also applies to the subtypes.
+ * <p>The value is still written to the journal and sent to other nodes. An erasure removes the annotated components,
+ * and no others, from an actor's logged events and dead letters. The annotation is recorded with the data, so a release
+ * that lacks the field or component erases it too. On a class or interface, it also applies to the subtypes.
  *
  * @since 0.1.0
  */

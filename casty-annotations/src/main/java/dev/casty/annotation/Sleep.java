@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a step of a {@link Saga} that waits for the {@code Duration}, or until the {@code Instant}, that the method returns.
+ * Marks a step of a {@link Saga} that waits for the {@code Duration}, or until the {@code Instant}, that the method
+ * returns.
  *
  * @since 0.1.0
  */

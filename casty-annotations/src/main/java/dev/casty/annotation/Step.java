@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a step of a {@link Saga}. The method may take a {@code StepId}, the saga's context and {@link Provided} parameters.
+ * Marks a step of a {@link Saga}. The method may take a {@code StepId}, the saga's context and {@link Provided}
+ * parameters.
  *
  * <p>A step starts once its predecessor is committed. It runs at least once, so give an external service the
  * {@code StepId} as its idempotency key. Its changes are committed once. If it throws, it is retried with the backoff
@@ -15,13 +16,13 @@ import java.lang.annotation.Target;
  * exception in {@link Retry#abortOn}, the attempt is rolled back and the saga is undone, unless it may be past its
  * {@link #pointOfNoReturn}. This step is undone too if an earlier attempt may have had an external effect.
  *
- * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done. It is
- * itself undone unless all were refused or withdrawn.
+ * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done.
+ * It is itself undone unless all were refused or withdrawn.
  *
- * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have an
- * {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by optional
- * steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's calls unless
- * the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
+ * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have
+ * an {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by
+ * optional steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's
+ * calls unless the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
  *
  * @since 0.1.0
  */
@@ -39,8 +40,9 @@ public @interface Step {
     String when() default "";
 
     /**
-     * How long the step is retried, such as {@code "10m"}; without a limit by default. The step then fails, and its calls
-     * are withdrawn. Its undo method must cope with external work that never took effect. A running attempt is not interrupted.
+     * How long the step is retried, such as {@code "10m"}; without a limit by default. The step then fails, and its
+     * calls are withdrawn. Its undo method must cope with external work that never took effect. A running attempt is
+     * not interrupted.
      */
     String timeout() default "";
 
@@ -48,15 +50,17 @@ public @interface Step {
     boolean optional() default false;
 
     /**
-     * Whether this step can't be undone. Once it may have taken effect, the saga only goes forward: it can't be canceled, and a failure
-     * waits for an operator. A step that has no undo method and follows a step with one is such a point without this declaration.
-     * With {@code -Acasty.defaults=3}, so is every step that has no undo method and is not optional.
+     * Whether this step can't be undone. Once it may have taken effect, the saga only goes forward: it can't be
+     * canceled, and a failure waits for an operator. A step that has no undo method and follows a step with one is such
+     * a point without this declaration. With {@code -Acasty.defaults=3}, so is every step that has no undo method and
+     * is not optional.
      */
     boolean pointOfNoReturn() default false;
 
     /**
-     * Whether a refusal of this step proves that no attempt has taken effect, as when a service declines its {@code StepId} and would
-     * have repeated an earlier success. Otherwise, an attempt that failed or was cut off before the refusal may have taken effect.
+     * Whether a refusal of this step proves that no attempt has taken effect, as when a service declines its
+     * {@code StepId} and would have repeated an earlier success. Otherwise, an attempt that failed or was cut off
+     * before the refusal may have taken effect.
      */
     boolean trustRefusal() default false;
 }

@@ -35,14 +35,15 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface View {
     /**
-     * The version of the method. Increase it when the method lists other actors, or computes other values for an existing
-     * component, so that stored rows are rewritten. A changed record or {@link StateVersion} is detected without it.
+     * The version of the method. Increase it when the method lists other actors, or computes other values for an
+     * existing component, so that stored rows are rewritten. A changed record or {@link StateVersion} is detected
+     * without it.
      */
     int version() default 1;
 
     /**
-     * The {@linkplain StateVersion state versions} whose migrations leave every row unchanged. Any other new state version
-     * makes queries fail until it is deployed everywhere and the rows are rewritten.
+     * The {@linkplain StateVersion state versions} whose migrations leave every row unchanged. Any other new state
+     * version makes queries fail until it is deployed everywhere and the rows are rewritten.
      */
     int[] unaffectedBy() default {};
 }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     and rejects nodes with a different id; see {@link ClusterSystem#renameCluster}
  * @param bindHost the local address that the node listens on; {@code "127.0.0.1"} by default
  * @param advertisedHost the host that peers connect to, if it differs from {@code bindHost}, as behind a NAT or in a
- *     container. If the node binds to {@code "0.0.0.0"}, it defaults to the address that reaches the shared journal, and
- *     is required if there is none
+ *     container. If the node binds to {@code "0.0.0.0"}, it defaults to the address that reaches the shared journal,
+ *     and is required if there is none
  * @param port the port that the node listens on; 7100 by default. With 0, the operating system chooses a port, so the
  *     node can't be named in a seed list in advance
  * @param seeds the nodes to contact in order to join, preferably the same few on all nodes. Any member can admit the
@@ -300,14 +300,17 @@ public record ClusterConfig(
     }
 
     /**
-     * Returns the scope of durable {@code @Keyed} actors; {@code ClusterScope.replicas(3)} by default. States are stored
-     * under their scope, so it must be the same on all nodes and must not change. A shared journal ignores it.
+     * Returns the scope of durable {@code @Keyed} actors; {@code ClusterScope.replicas(3)} by default. States are
+     * stored under their scope, so it must be the same on all nodes and must not change. A shared journal ignores it.
      */
     public ClusterScope keyedScope() {
         return ExtraSettings.of(provisions).keyedScope();
     }
 
-    /** Returns the overrides of {@code @Limit} numbers on this node; none by default. They should be the same on all nodes. */
+    /**
+     * Returns the overrides of {@code @Limit} numbers on this node; none by default. They should be the same on all
+     * nodes.
+     */
     public List<LimitOverride> limits() {
         return ExtraSettings.of(provisions).limits();
     }

@@ -281,14 +281,14 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Returns the idempotent DDL for this program's {@linkplain dev.casty.annotation.View views} and its event log, which is
-     * empty if it has neither. The journal applies it when it opens, unless {@link #migrate} is off. In that case run it after
-     * {@link #script()}, and again before you deploy a changed view.
+     * Returns the idempotent DDL for this program's {@linkplain dev.casty.annotation.View views} and its event log,
+     * which is empty if it has neither. The journal applies it when it opens, unless {@link #migrate} is off. In that
+     * case run it after {@link #script()}, and again before you deploy a changed view.
      *
-     * <p>The script is one atomic statement, and locks only what it has to change. If a report or a backup has that lock, it
-     * fails after 250 ms and can be repeated. It keeps the grants on the SQL views and the objects that depend on them.
-     * Instead of building an index on a table of more than 64 MiB, which would block writers, it raises a warning with the
-     * statements that build it concurrently.
+     * <p>The script is one atomic statement, and locks only what it has to change. If a report or a backup has that
+     * lock, it fails after 250 ms and can be repeated. It keeps the grants on the SQL views and the objects that depend
+     * on them. Instead of building an index on a table of more than 64 MiB, which would block writers, it raises a
+     * warning with the statements that build it concurrently.
      */
     public String readModelScript() {
         var tables = database.tables();

@@ -132,8 +132,8 @@ public final class PostgresOutbox implements AutoCloseable {
     }
 
     /**
-     * Polls the table now. Call it after a commit to reduce latency. Otherwise the next poll comes within 200 ms if this
-     * process has just enqueued a message, and within 5 s after an idle minute. Does not block.
+     * Polls the table now. Call it after a commit to reduce latency. Otherwise the next poll comes within 200 ms if
+     * this process has just enqueued a message, and within 5 s after an idle minute. Does not block.
      */
     public void wake() {
         poller.wake();

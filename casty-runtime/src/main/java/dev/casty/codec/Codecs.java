@@ -291,8 +291,8 @@ public final class Codecs {
     }
 
     /**
-     * Returns whether the accessors of all these records are known to return the components themselves. An accessor that
-     * returns a copy would hide from a codec that the component is mutable. For generated code.
+     * Returns whether the accessors of all these records are known to return the components themselves. An accessor
+     * that returns a copy would hide from a codec that the component is mutable. For generated code.
      */
     public static boolean havePlainAccessors(Class<?>... records) {
         return Arrays.stream(records)

@@ -83,9 +83,9 @@ public final class Packer {
     }
 
     /**
-     * Declares that the output is only compared and never read, and returns this packer. A collection whose order has no
-     * meaning, such as a set, is then written as a map from its elements to nil, so that every array is ordered. For use
-     * by the runtime.
+     * Declares that the output is only compared and never read, and returns this packer. A collection whose order has
+     * no meaning, such as a set, is then written as a map from its elements to nil, so that every array is ordered. For
+     * use by the runtime.
      *
      * @hidden
      */
@@ -411,12 +411,17 @@ public final class Packer {
         return isForPeer ? 1 : 0;
     }
 
-    /** Writes the map entry that precedes a {@code @Required} component, if the reader is another node. For generated code. */
+    /**
+     * Writes the map entry that precedes a {@code @Required} component, if the reader is another node. For generated
+     * code.
+     */
     public void markRequired() {
         markRequired(false);
     }
 
-    /** Like {@link #markRequired()}, and records whether zero or false differs from a missing value. For generated code. */
+    /**
+     * Like {@link #markRequired()}, and records whether zero or false differs from a missing value. For generated code.
+     */
     public void markRequired(boolean zeroCounts) {
         if (!isForPeer) {
             return;

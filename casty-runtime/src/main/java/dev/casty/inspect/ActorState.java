@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A durable actor's stored state. {@code @Sensitive} values are redacted, and so are all values if the program no longer
- * has the actor's class. {@link Operations#effects} lists the actor's deliveries, calls and reminders.
+ * A durable actor's stored state. {@code @Sensitive} values are redacted, and so are all values if the program no
+ * longer has the actor's class. {@link Operations#effects} lists the actor's deliveries, calls and reminders.
  *
  * @param path the actor's path
  * @param type its class name, such as {@code "Cart"}
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param deleted whether the state was deleted, and only its bookkeeping remains
  * @param fields the current fields, with large values truncated
  * @param history up to 50 journal entries since the latest snapshot, oldest first
- * @param requests the newest 100 {@code once} requests and incoming calls that the actor remembers, oldest first. If it has more than
- *     1,000 in a table of requests, these are the newest of a sample
+ * @param requests the newest 100 {@code once} requests and incoming calls that the actor remembers, oldest first. If it
+ *     has more than 1,000 in a table of requests, these are the newest of a sample
  * @param events the newest 100 events that the actor keeps, oldest first
  * @param note why the state is incomplete or the actor can't run; otherwise empty
  * @since 0.1.0

@@ -92,9 +92,10 @@ public interface Operations {
 
     /**
      * Rewrites an actor's storage to its current fields, as {@link dev.casty.ActorContext#erase} does, and then runs a
-     * {@link #scrub}. It changes no field. A keyed actor is activated for it, even if only its logged events are left. If the
-     * result is {@linkplain RepairResult#isComplete complete}, the old values are gone; otherwise repeat the call. A name under
-     * which nothing is stored, such as a mistyped one, counts as {@linkplain RepairResult#skipped skipped}.
+     * {@link #scrub}. It changes no field. A keyed actor is activated for it, even if only its logged events are left.
+     * If the result is {@linkplain RepairResult#isComplete complete}, the old values are gone; otherwise repeat the
+     * call. A name under which nothing is stored, such as a mistyped one, counts as
+     * {@linkplain RepairResult#skipped skipped}.
      *
      * @param path the actor's path, or the name of a keyed actor
      */
@@ -103,18 +104,19 @@ public interface Operations {
     }
 
     /**
-     * Removes superseded entries from the files of all file journals, by copying their live entries. Each journal also does that an
-     * hour after it was opened, and then daily. PostgreSQL needs no scrub. The result counts the nodes, and is
-     * {@linkplain RepairResult#isComplete complete} only if all replicas were up to date.
+     * Removes superseded entries from the files of all file journals, by copying their live entries. Each journal also
+     * does that an hour after it was opened, and then daily. PostgreSQL needs no scrub. The result counts the nodes,
+     * and is {@linkplain RepairResult#isComplete complete} only if all replicas were up to date.
      */
     default CompletableFuture<RepairResult> scrub() {
         throw new UnsupportedOperationException(getClass().getName() + " does not support scrubbing");
     }
 
     /**
-     * Counts the stored states of a class by version, and tries the migration of each outdated one without changing anything.
-     * A state fails if its migration throws, or if a {@code @Revert} method doesn't restore it. A field that a migration takes, but
-     * that a state lacks, is listed as a problem unless it is {@code @Defaulted}. Canceling the future ends the work.
+     * Counts the stored states of a class by version, and tries the migration of each outdated one without changing
+     * anything. A state fails if its migration throws, or if a {@code @Revert} method doesn't restore it. A field that
+     * a migration takes, but that a state lacks, is listed as a problem unless it is {@code @Defaulted}. Canceling the
+     * future ends the work.
      *
      * @param actorType the actor's or saga's class name without its package, or its stable name
      * @param progress receives the totals after each batch
@@ -125,8 +127,8 @@ public interface Operations {
     }
 
     /**
-     * Like {@link #checkMigration}, but migrates the outdated states by activating their actors, in small batches and with pauses.
-     * A repeated call continues with the states that are left.
+     * Like {@link #checkMigration}, but migrates the outdated states by activating their actors, in small batches and
+     * with pauses. A repeated call continues with the states that are left.
      *
      * @throws IllegalStateException if the class has a {@code @Revert} method, so that its migration is not final
      */
@@ -140,9 +142,11 @@ public interface Operations {
     }
 
     /**
-     * Like {@link #sagas()}, but also reports each saga that {@linkplain SagaStatus#needsOperator waits for an operator}.
+     * Like {@link #sagas()}, but also reports each saga that
+     * {@linkplain SagaStatus#needsOperator waits for an operator}.
      *
-     * @param waiting is called for one saga at a time, in no particular order, before the future completes; it must not block
+     * @param waiting is called for one saga at a time, in no particular order, before the future completes; it must not
+     *     block
      */
     default CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
@@ -150,9 +154,9 @@ public interface Operations {
 
     /**
      * Sends a saga an operator's decision, and returns its status once that is durable. The future fails with an
-     * {@link IllegalStateException} that has the reason if nothing was changed, because the saga has refused the decision or
-     * has not received it, as when its class or its node is from a release without {@link Resolve}. After any other failure,
-     * check the saga's status.
+     * {@link IllegalStateException} that has the reason if nothing was changed, because the saga has refused the
+     * decision or has not received it, as when its class or its node is from a release without {@link Resolve}. After
+     * any other failure, check the saga's status.
      *
      * @param path the saga's name or path
      * @throws IllegalArgumentException if this program has no saga with such a name
@@ -172,8 +176,8 @@ public interface Operations {
     }
 
     /**
-     * Sends a saga a {@link dev.casty.saga.Cancel} message, or an {@link dev.casty.saga.Abort} if {@code givesUpStep} is true.
-     * A saga refuses both once it is past its point of no return, which fails the future.
+     * Sends a saga a {@link dev.casty.saga.Cancel} message, or an {@link dev.casty.saga.Abort} if {@code givesUpStep}
+     * is true. A saga refuses both once it is past its point of no return, which fails the future.
      *
      * @throws IllegalArgumentException if this program has no saga with such a name
      */

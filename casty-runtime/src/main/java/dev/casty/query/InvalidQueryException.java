@@ -1,8 +1,8 @@
 package dev.casty.query;
 
 /**
- * Thrown for a page token, a page size or a filter value that a query can't use. Such input often comes from a client, and
- * repeating the query doesn't help.
+ * Thrown for a page token, a page size or a filter value that a query can't use. Such input often comes from a client,
+ * and repeating the query doesn't help.
  *
  * @since 0.1.0
  */

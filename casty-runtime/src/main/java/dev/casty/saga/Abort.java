@@ -3,8 +3,8 @@ package dev.casty.saga;
 import java.util.Objects;
 
 /**
- * Like {@link Cancel}, but also gives up a step that keeps failing, and withdraws its calls. That step is undone too if it may have taken
- * effect. A point of no return is not given up once it may have.
+ * Like {@link Cancel}, but also gives up a step that keeps failing, and withdraws its calls. That step is undone too if
+ * it may have taken effect. A point of no return is not given up once it may have.
  *
  * @since 0.1.0
  */

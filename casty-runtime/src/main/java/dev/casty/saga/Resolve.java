@@ -3,8 +3,9 @@ package dev.casty.saga;
 import java.util.Objects;
 
 /**
- * An operator's decision about a saga that {@linkplain SagaStatus#needsOperator waits for one}, or whose step keeps failing. The
- * saga replies with its status, and refuses if it is at another step, so a repetition can't skip a second step.
+ * An operator's decision about a saga that {@linkplain SagaStatus#needsOperator waits for one}, or whose step keeps
+ * failing. The saga replies with its status, and refuses if it is at another step, so a repetition can't skip a second
+ * step.
  *
  * @param step the {@linkplain SagaStatus#step step} at which the saga is
  * @since 0.1.0
@@ -19,7 +20,10 @@ public record Resolve(String step, Action action) {
         RETRY,
         /** Continues as if the step or its undo method had succeeded. The operator does the remaining work by hand. */
         SKIP,
-        /** Undoes the saga despite its point of no return. The operator reverses the steps without an undo method by hand. */
+        /**
+         * Undoes the saga despite its point of no return. The operator reverses the steps without an undo method by
+         * hand.
+         */
         UNDO
     }
 

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param step the step that is running or being undone; empty after the end
  * @param completed the steps that are done and have not been undone, oldest first
- * @param reason why the saga is or will be undone, or why it {@linkplain #needsOperator needs an operator}; otherwise empty
+ * @param reason why the saga is or will be undone, or why it {@linkplain #needsOperator needs an operator}; otherwise
+ *     empty
  * @param since when the step began or the saga ended
  *
  * @since 0.1.0

@@ -1,7 +1,8 @@
 package dev.casty.saga;
 
 /**
- * Runs before each attempt of a step or an undo method, if the system provides one. A test uses it to make any step fail.
+ * Runs before each attempt of a step or an undo method, if the system provides one. A test uses it to make any step
+ * fail.
  *
  * @since 0.1.0
  */

@@ -73,7 +73,9 @@ public interface ActorCell {
         return deliverTo(receiver);
     }
 
-    /** Returns a ref whose deliveries don't create their receiver. A cell that sends nothing needn't tell them apart. */
+    /**
+     * Returns a ref whose deliveries don't create their receiver. A cell that sends nothing needn't tell them apart.
+     */
     default <C extends ActorRef> C deliverToExisting(C receiver) {
         return deliverTo(receiver);
     }

@@ -86,8 +86,8 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     /**
      * Returns whether an instance of a durable actor may hold state that is derived from its persisted fields, so that
-     * restoring those fields is not enough for a rollback. Older annotation processors have examined only the classes that
-     * could refuse, so the result for any other is true unless it is overridden.
+     * restoring those fields is not enough for a rollback. Older annotation processors have examined only the classes
+     * that could refuse, so the result for any other is true unless it is overridden.
      */
     public boolean mayHoldDerivedState() {
         return defaults() < 2 && codecs().refusals().isEmpty() && !SagaActor.class.isAssignableFrom(actorClass());
@@ -135,8 +135,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /**
-     * Returns the constructors that have {@code @Provided} parameters. The list is empty if the class was compiled by an
-     * older annotation processor that doesn't record them.
+     * Returns the constructors that have {@code @Provided} parameters. The list is empty if the class was compiled by
+     * an older annotation processor that doesn't record them.
      */
     public List<ActorConstructor> injectedConstructors() {
         return List.of();
@@ -200,8 +200,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /**
-     * Returns the stable names of a saga's steps, in their order. The list is empty if the class was compiled by an older
-     * annotation processor that doesn't record them.
+     * Returns the stable names of a saga's steps, in their order. The list is empty if the class was compiled by an
+     * older annotation processor that doesn't record them.
      */
     public List<String> sagaSteps() {
         return List.of();
@@ -271,8 +271,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /**
-     * Generated code of every release overrides {@link #stop} only to call an instance method. Without an instance, that
-     * call fails before any code of the application runs.
+     * Generated code of every release overrides {@link #stop} only to call an instance method. Without an instance,
+     * that call fails before any code of the application runs.
      */
     @SuppressWarnings("NullAway")
     private boolean stopNeedsInstance() {

@@ -125,7 +125,9 @@ public final class EmittedCodec implements Codec<Emitted<?>> {
         return variants.stream().filter(each -> each.aliases().contains(name)).findFirst();
     }
 
-    /** Returns the type of an event that was written while the follower had only one. The emitter's class tells which. */
+    /**
+     * Returns the type of an event that was written while the follower had only one. The emitter's class tells which.
+     */
     private Variant<?> unnamed(@Nullable String emitter, Unpacker in) {
         if (variants.size() == 1) {
             return variants.getFirst();

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of the class that is generated for a {@code @Projection}. It passes events to the projection's handlers.
+ * The base class of the class that is generated for a {@code @Projection}. It passes events to the projection's
+ * handlers.
  *
  * @since 0.1.0
  */
@@ -38,7 +39,10 @@ public abstract class Projector {
         return emitters;
     }
 
-    /** Returns the stable names of the event classes that have a handler, or null if an earlier release generated this class. */
+    /**
+     * Returns the stable names of the event classes that have a handler, or null if an earlier release generated this
+     * class.
+     */
     public @Nullable List<String> handledEvents() {
         return null;
     }

@@ -116,8 +116,8 @@ public abstract class StateType<A> {
     }
 
     /**
-     * Decodes and encodes the fields that the migration from a version takes, so that they can be compared with the result of
-     * {@link #revert}.
+     * Decodes and encodes the fields that the migration from a version takes, so that they can be compared with the
+     * result of {@link #revert}.
      *
      * @return false if the {@code @Revert} method doesn't have to restore those fields
      */

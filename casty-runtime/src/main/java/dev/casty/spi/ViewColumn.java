@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A component of a view's row. It converts values to a stored form that every journal holds and compares in the same way,
- * which is the way of PostgreSQL. Immutable.
+ * A component of a view's row. It converts values to a stored form that every journal holds and compares in the same
+ * way, which is the way of PostgreSQL. Immutable.
  *
  * @since 0.1.0
  */

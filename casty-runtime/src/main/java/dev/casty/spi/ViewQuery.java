@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of the queries that are generated for a {@code @View}. A query is immutable, so each filter returns a new
- * one. Without an order, rows are sorted by the actor's name. Text is compared by code point, and null is greater than any
- * other value.
+ * The base class of the queries that are generated for a {@code @View}. A query is immutable, so each filter returns a
+ * new one. Without an order, rows are sorted by the actor's name. Text is compared by code point, and null is greater
+ * than any other value.
  *
  * <p>The methods that run a query block, and activate no actor. They throw a {@link ViewNotReadyException} while the
- * columns that it filters or sorts by are being backfilled, and a {@link dev.casty.journal.JournalException} if the storage
- * is unavailable.
+ * columns that it filters or sorts by are being backfilled, and a {@link dev.casty.journal.JournalException} if the
+ * storage is unavailable.
  *
  * @param <R> the actor's generated ref class
  * @param <T> the row's class
@@ -90,12 +90,12 @@ public abstract class ViewQuery<R extends ActorRef, T> {
     }
 
     /**
-     * Returns the page that a token refers to, or the first one if the token is empty. A token is only a position in the order,
-     * so an actor whose sort value changes between two pages may be on both or on neither. To change the actors that a query
-     * finds, use {@link #stream} or no order.
+     * Returns the page that a token refers to, or the first one if the token is empty. A token is only a position in
+     * the order, so an actor whose sort value changes between two pages may be on both or on neither. To change the
+     * actors that a query finds, use {@link #stream} or no order.
      *
-     * @throws InvalidQueryException if the size is not from 1 to {@value Page#MAX_SIZE}, or the token is not from a query with
-     *     the same filters and order
+     * @throws InvalidQueryException if the size is not from 1 to {@value Page#MAX_SIZE}, or the token is not from a
+     *     query with the same filters and order
      */
     public final Page<Listed<R, T>> page(int size, String token) {
         return entries(size, Objects.requireNonNull(token, "token")).map(this::listed);
@@ -107,12 +107,12 @@ public abstract class ViewQuery<R extends ActorRef, T> {
     }
 
     /**
-     * Returns the matching rows, and each actor at most once. The stream blocks while it loads the next page, so it is not a
-     * snapshot, and a row may have changed since it was loaded.
+     * Returns the matching rows, and each actor at most once. The stream blocks while it loads the next page, so it is
+     * not a snapshot, and a row may have changed since it was loaded.
      *
-     * <p>Without an order, every actor that matches throughout is returned. With an order, the stream misses an actor whose
-     * sort value moves from the unread part to the part that was already loaded. To process every actor while they change, use
-     * no order.
+     * <p>Without an order, every actor that matches throughout is returned. With an order, the stream misses an actor
+     * whose sort value moves from the unread part to the part that was already loaded. To process every actor while
+     * they change, use no order.
      *
      * <p>A sorted stream needs up to 43 bytes for each actor that it has returned, and throws an
      * {@link IllegalStateException} after ten million rows. A stream without an order has no limit.

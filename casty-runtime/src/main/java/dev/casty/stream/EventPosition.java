@@ -40,7 +40,9 @@ public record EventPosition(String text) {
         return shown.replaceAll("[^ -~]", "?");
     }
 
-    /** Returns how many events the actor's incarnation had emitted at this position. The first event has the number 1. */
+    /**
+     * Returns how many events the actor's incarnation had emitted at this position. The first event has the number 1.
+     */
     public long number() {
         return Long.parseLong(text, text.lastIndexOf('-') + 1, text.length(), 10);
     }

@@ -5,9 +5,10 @@ import java.time.Instant;
 /**
  * An event from the {@linkplain dev.casty.annotation.EventLog event log}.
  *
- * @param emitter the name of the actor that emitted the event, such as {@code account-ada}. Unlike its path, it is the same
- *     with and without a cluster
- * @param key the emitter's key as text, such as {@code ada}, with commas between several parts; its name if it has no key
+ * @param emitter the name of the actor that emitted the event, such as {@code account-ada}. Unlike its path, it is the
+ *     same with and without a cluster
+ * @param key the emitter's key as text, such as {@code ada}, with commas between several parts; its name if it has no
+ *     key
  * @param position the event's position among those of its emitter
  * @param time when the event was emitted, by the clock of the emitter's system and to the millisecond
  * @param event the event

@@ -8,7 +8,10 @@ import java.sql.Connection;
  * @since 0.1.0
  */
 public interface ProjectionTransactions {
-    /** Runs work in a new transaction on the journal's database. Commits if the work returns, and rolls back if it throws. */
+    /**
+     * Runs work in a new transaction on the journal's database. Commits if the work returns, and rolls back if it
+     * throws.
+     */
     void run(Work work) throws Exception;
 
     /**

@@ -16,11 +16,11 @@ import java.util.List;
  */
 public interface Projections {
     /**
-     * Starts a projection in this process, where it holds one connection per partition. A new projection begins with the oldest
-     * event. Start it in every process: they take turns, so that each event is committed once.
+     * Starts a projection in this process, where it holds one connection per partition. A new projection begins with
+     * the oldest event. Start it in every process: they take turns, so that each event is committed once.
      *
-     * <p>A projection that has run before but has no position, because it was removed or renamed, is {@linkplain #rebuild
-     * rebuilt} first. If that is refused, it stays suspended, and {@link #status} has the reason.
+     * <p>A projection that has run before but has no position, because it was removed or renamed, is
+     * {@linkplain #rebuild rebuilt} first. If that is refused, it stays suspended, and {@link #status} has the reason.
      *
      * @param projection an instance of the class that is generated for a projection
      * @return a handle that stops the projection in this process, as closing the system does
@@ -38,18 +38,18 @@ public interface Projections {
      * @return false if the timeout has passed first, as it does while the projection is suspended, or if the thread
      *     was interrupted
      * @throws IllegalArgumentException if no projection with this name was ever started
-     * @throws IllegalStateException if the callers of this method hold all connections of the pool that the projection needs,
-     *     because they wait within transactions
+     * @throws IllegalStateException if the callers of this method hold all connections of the pool that the projection
+     *     needs, because they wait within transactions
      */
     boolean await(String name, Duration timeout);
 
     /**
-     * Calls a projection's {@link dev.casty.annotation.OnRebuild} method and moves it to the beginning of the log, in one
-     * transaction. It then catches up in the background; see {@link #status}.
+     * Calls a projection's {@link dev.casty.annotation.OnRebuild} method and moves it to the beginning of the log, in
+     * one transaction. It then catches up in the background; see {@link #status}.
      *
      * @throws IllegalArgumentException if this system doesn't run the projection
-     * @throws IllegalStateException if it has no such method, if that method fails, if the retention has removed some of
-     *     its events, or if its class still has a position under another name
+     * @throws IllegalStateException if it has no such method, if that method fails, if the retention has removed some
+     *     of its events, or if its class still has a position under another name
      */
     void rebuild(String name);
 
@@ -57,14 +57,16 @@ public interface Projections {
     void rebuildFromRetained(String name);
 
     /**
-     * Forgets a projection that has been removed from the application, so that it no longer holds back the retention. If it is
-     * ever started again, it has to be rebuilt, as {@link #start(Projector)} describes.
+     * Forgets a projection that has been removed from the application, so that it no longer holds back the retention.
+     * If it is ever started again, it has to be rebuilt, as {@link #start(Projector)} describes.
      *
      * @throws IllegalArgumentException if there is no such projection
      * @throws IllegalStateException if this system runs it
      */
     void remove(String name);
 
-    /** Returns the status of all projections of the database, ordered by name. It is empty if the journal has no log. */
+    /**
+     * Returns the status of all projections of the database, ordered by name. It is empty if the journal has no log.
+     */
     List<ProjectionStatus> status();
 }

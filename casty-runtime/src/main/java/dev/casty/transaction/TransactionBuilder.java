@@ -36,17 +36,18 @@ public interface TransactionBuilder {
     TransactionBuilder once(String id);
 
     /**
-     * Limits the time from the start of the block to the commit, including all waits for participants. The default is the
-     * system's ask timeout.
+     * Limits the time from the start of the block to the commit, including all waits for participants. The default is
+     * the system's ask timeout.
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */
     TransactionBuilder timeout(Duration timeout);
 
     /**
-     * Runs a block on the current thread, commits what its asks have changed, and returns its result. Participants handle no
-     * other message in the meantime. Any exception from the block or from one of its asks aborts the transaction, even if the
-     * block catches the latter. A declared refusal and the block's own exception are thrown as they are.
+     * Runs a block on the current thread, commits what its asks have changed, and returns its result. Participants
+     * handle no other message in the meantime. Any exception from the block or from one of its asks aborts the
+     * transaction, even if the block catches the latter. A declared refusal and the block's own exception are thrown as
+     * they are.
      *
      * <p>A query on the block's thread (a view, {@code find}, {@code all} or {@code history}) first holds all
      * participants. It sees everything that they have committed, but not this transaction's changes. Other actors may
@@ -54,7 +55,8 @@ public interface TransactionBuilder {
      * first.
      *
      * @throws TransactionAbortedException if this run has changed nothing, for any other reason
-     * @throws TransactionInDoubtException if the transaction may have been committed. No other exception leaves that open
+     * @throws TransactionInDoubtException if the transaction may have been committed. No other exception leaves that
+     *     open
      * @throws dev.casty.RequestConflictException if the id belongs to a transaction with other asks
      * @throws dev.casty.NoReplyException if the id has been used, but a reply has been erased or discarded
      * @throws IllegalStateException if this thread is already in a transaction

@@ -1,4 +1,7 @@
-/** Transactions, which change several durable keyed actors atomically. Start with {@link dev.casty.ActorSystem#transaction}. */
+/**
+ * Transactions, which change several durable keyed actors atomically. Start with
+ * {@link dev.casty.ActorSystem#transaction}.
+ */
 @NullMarked
 package dev.casty.transaction;
 

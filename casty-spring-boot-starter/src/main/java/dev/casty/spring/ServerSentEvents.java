@@ -14,12 +14,13 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Sends an actor's events to a browser as server-sent events. It is a bean in every Spring MVC application. Thread-safe.
+ * Sends an actor's events to a browser as server-sent events. It is a bean in every Spring MVC application.
+ * Thread-safe.
  *
  * <p>Each event is sent as JSON, with the simple name of its class as the event name and its position as the id. A
- * browser that reconnects sends that id in {@code Last-Event-ID}, and so resumes on any instance without a gap. If that is
- * impossible, it gets the event {@code casty-reset}, and should close the stream and load the state again. It
- * gets {@code casty-complete} when the actor has been deleted.
+ * browser that reconnects sends that id in {@code Last-Event-ID}, and so resumes on any instance without a gap. If that
+ * is impossible, it gets the event {@code casty-reset}, and should close the stream and load the state again. It gets
+ * {@code casty-complete} when the actor has been deleted.
  *
  * @since 0.1.0
  */

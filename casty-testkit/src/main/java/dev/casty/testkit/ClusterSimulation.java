@@ -189,8 +189,8 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /**
-     * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It reads on the ref's node, and
-     * gets nothing more once that node is killed.
+     * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It reads on the ref's node,
+     * and gets nothing more once that node is killed.
      */
     public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
         return EventProbe.subscribe(scheduler, events);
@@ -217,8 +217,8 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /**
-     * Advances virtual time by the given duration, and runs everything that becomes due. Long idle periods cost almost nothing, because
-     * the nodes' heartbeats are suspended in them, from 15 minutes after the last fault on.
+     * Advances virtual time by the given duration, and runs everything that becomes due. Long idle periods cost almost
+     * nothing, because the nodes' heartbeats are suspended in them, from 15 minutes after the last fault on.
      */
     public void advance(Duration time) {
         long now = scheduler.now();
@@ -387,8 +387,8 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /**
-     * Replaces a node's release of the application: shuts the node down gracefully if it is running, and restarts it. The node keeps
-     * the release across later restarts.
+     * Replaces a node's release of the application: shuts the node down gracefully if it is running, and restarts it.
+     * The node keeps the release across later restarts.
      */
     public void deploy(int number, Release release) {
         if (nodes.port(number).isOpen()) {

@@ -11,9 +11,9 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscriber to an actor's events, with the assertions of an {@link Inbox} and those for the end of the stream. It has
- * unlimited demand, and waits in virtual time. Create one with {@link Simulation#follow} or {@link
- * ClusterSimulation#follow}.
+ * A subscriber to an actor's events, with the assertions of an {@link Inbox} and those for the end of the stream. It
+ * has unlimited demand, and waits in virtual time. Create one with {@link Simulation#follow} or
+ * {@link ClusterSimulation#follow}.
  *
  * @param <E> the type of the events
  * @since 0.1.0

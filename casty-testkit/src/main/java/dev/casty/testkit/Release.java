@@ -28,8 +28,8 @@ public final class Release implements AutoCloseable {
      * Loads another release. Its systems know only the actors in the given jars.
      *
      * @param jars the plain jars or class folders that contain its actors and messages
-     * @param shared types that both releases take from the test's class path, with their nested types, such as the interface of a
-     *     fake that the test provides
+     * @param shared types that both releases take from the test's class path, with their nested types, such as the
+     *     interface of a fake that the test provides
      * @throws IllegalArgumentException if a jar is missing, or if none lists an actor
      */
     public static Release of(List<Path> jars, Class<?>... shared) {
@@ -37,8 +37,8 @@ public final class Release implements AutoCloseable {
     }
 
     /**
-     * Creates an object whose code uses this release's classes, so that a test can call its actors through their refs. The class is
-     * loaded again, and must use only what this release has.
+     * Creates an object whose code uses this release's classes, so that a test can call its actors through their refs.
+     * The class is loaded again, and must use only what this release has.
      *
      * @param api an interface whose methods mention no class of the application
      * @param implementation a class with a constructor without parameters

@@ -147,8 +147,8 @@ public final class Simulation implements AutoCloseable {
     }
 
     /**
-     * Runs a scenario once for each of its commits, with a crash just before that commit, and once more with a crash just after it. Each
-     * run has a new in-memory journal.
+     * Runs a scenario once for each of its commits, with a crash just before that commit, and once more with a crash
+     * just after it. Each run has a new in-memory journal.
      *
      * @param start sets the scenario going. Commits are counted from its return
      * @param duration the virtual time for which the scenario runs if nothing crashes
@@ -241,8 +241,8 @@ public final class Simulation implements AutoCloseable {
 
     /**
      * Sets the memory budget from now on, like {@link ActorSystem.Builder#memoryBudget}; it survives restarts. The
-     * default is 256 MiB, whatever the size of the heap. With a budget of 1, durable keyed actors are passivated as soon
-     * as they are idle.
+     * default is 256 MiB, whatever the size of the heap. With a budget of 1, durable keyed actors are passivated as
+     * soon as they are idle.
      *
      * @return this simulation
      * @throws IllegalArgumentException if {@code bytes} is not positive

@@ -45,8 +45,8 @@ public final class Alone<C extends GeneratedContext<?>> {
     }
 
     /**
-     * Creates an instance for an actor with the given name. A keyed actor whose followers share its key needs the name of
-     * that key, such as {@code "cart-ada"}.
+     * Creates an instance for an actor with the given name. A keyed actor whose followers share its key needs the name
+     * of that key, such as {@code "cart-ada"}.
      */
     public static <C extends GeneratedContext<?>> Alone<C> with(Class<C> context, String name) {
         return new Alone<>(Objects.requireNonNull(context, "context"), Objects.requireNonNull(name, "name"));
