@@ -30,7 +30,7 @@ class WalletController {
     @PostMapping("/wallets/{owner}/deposits")
     Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var deposit = new Wallet.Deposit(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(id).ask(deposit));
+        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(deposit));
     }
     // endregion deposit
 
@@ -38,7 +38,7 @@ class WalletController {
     @PostMapping("/wallets/{owner}/withdrawals")
     Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var withdrawal = new Wallet.Withdraw(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(id).ask(withdrawal));
+        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(withdrawal));
     }
     // endregion withdraw
 
@@ -49,6 +49,9 @@ class WalletController {
             @PathVariable String to,
             @RequestParam int cents,
             @RequestHeader("Idempotency-Key") String id) {
+        if (owner.equals(to)) {
+            throw new RefusedException("A wallet can't pay itself");
+        }
         var amount = new Amount(cents);
         var payer = WalletRef.of(system, owner);
         var payee = WalletRef.of(system, to);
@@ -68,7 +71,7 @@ class WalletController {
             @RequestParam int cents,
             @RequestHeader("Idempotency-Key") String id) {
         var payment = new Wallet.Pay(WalletRef.of(system, shop), new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(id).ask(payment));
+        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(payment));
     }
     // endregion pay
 }

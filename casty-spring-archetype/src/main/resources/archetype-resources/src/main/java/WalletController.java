@@ -27,12 +27,12 @@ class WalletController {
     @PostMapping("/wallets/{owner}/deposits")
     Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var deposit = new Wallet.Deposit(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(id).ask(deposit));
+        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(deposit));
     }
 
     @PostMapping("/wallets/{owner}/withdrawals")
     Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var withdrawal = new Wallet.Withdraw(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(id).ask(withdrawal));
+        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(withdrawal));
     }
 }

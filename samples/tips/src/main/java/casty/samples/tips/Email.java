@@ -13,9 +13,19 @@ final class Email {
     /** Passes the address from one owner to the next. An empty id means no owner. */
     record Pass(String from, String to) {}
 
+    record GetOwner() {}
+
     String owner = "";
 
     Email(String hash) {}
+
+    @On
+    String owner(GetOwner query) {
+        if (owner.isEmpty()) {
+            throw new Refused("no user has this address");
+        }
+        return owner;
+    }
 
     @On
     void pass(Pass pass, EmailContext ctx) {

@@ -1,10 +1,6 @@
 package casty.samples.tips;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.casty.ActorSystem;
-import java.util.Locale;
-import java.util.UUID;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -23,7 +19,7 @@ class EmailController {
 
     @PutMapping
     void put(@PathVariable String id, @RequestParam String address) {
-        change(id, address.strip().toLowerCase(Locale.ROOT));
+        change(id, Addresses.normalize(address));
     }
 
     // region change
@@ -51,9 +47,7 @@ class EmailController {
     }
     // endregion erase
 
-    /** The key is a hash, because the names of actors appear in logs and can't be erased. */
     private EmailRef email(String address) {
-        return EmailRef.of(
-                system, UUID.nameUUIDFromBytes(address.getBytes(UTF_8)).toString());
+        return EmailRef.of(system, Addresses.keyOf(address));
     }
 }

@@ -26,7 +26,7 @@ class TipController {
     @PostMapping("/users/{id}/deposits")
     long deposit(
             @PathVariable String id, @RequestParam long cents, @RequestHeader("Idempotency-Key") String requestId) {
-        return UserRef.of(system, id).once(requestId).ask(new Credit(checked(cents)));
+        return UserRef.of(system, id).once(id + "/" + requestId).ask(new Credit(checked(cents)));
     }
 
     @GetMapping("/users/{id}/balance")
@@ -40,13 +40,29 @@ class TipController {
             @RequestParam String to,
             @RequestParam long cents,
             @RequestHeader("Idempotency-Key") String requestId) {
-        return tip(UserRef.of(system, id), UserRef.of(system, to), checked(cents), id + "/" + requestId);
+        return payTip(id, to, checked(cents), requestId);
+    }
+
+    @PostMapping("/users/{id}/tips-by-email")
+    long tipByEmail(
+            @PathVariable String id,
+            @RequestParam String address,
+            @RequestParam long cents,
+            @RequestHeader("Idempotency-Key") String requestId) {
+        var email = EmailRef.of(system, Addresses.keyOf(address));
+        // region lookup
+        String author = email.once(id + "/" + requestId).ask(new Email.GetOwner());
+        return payTip(id, author, checked(cents), requestId);
+        // endregion lookup
     }
 
     // region tip
-    private long tip(UserRef reader, UserRef author, long cents, String requestId) {
+    private long payTip(String from, String to, long cents, String requestId) {
+        var reader = UserRef.of(system, from);
+        var author = UserRef.of(system, to);
         var platform = UserRef.of(system, "platform");
-        return system.transaction(reader, author, platform).once(requestId).call(tx -> {
+        var id = from + "/" + requestId;
+        return system.transaction(reader, author, platform).once(id).call(tx -> {
             long left = reader.within(tx).ask(new Debit(cents + FEE)); // may refuse
             author.within(tx).ask(new Credit(cents));
             platform.within(tx).ask(new Credit(FEE));

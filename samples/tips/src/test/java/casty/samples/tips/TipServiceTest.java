@@ -47,8 +47,13 @@ class TipServiceTest {
         return send(method, path, "unused").join().statusCode();
     }
 
+    private static long balance(String user) {
+        return Long.parseLong(send("GET", user + "/balance", "unused").join().body());
+    }
+
     @Test
     void aTipAndItsFeeArePaidOnceOrNotAtAll() {
+        long fees = balance("platform");
         send("POST", "ada/deposits?cents=200", "deposit").join();
 
         assertThat(send("POST", "ada/tips?to=bob&cents=100", "a").join().body()).isEqualTo("95");
@@ -56,10 +61,33 @@ class TipServiceTest {
         assertThat(send("POST", "ada/tips?to=bob&cents=91", "b").join().statusCode())
                 .isEqualTo(409);
 
-        assertThat(Stream.of("ada", "bob", "platform")
-                        .map(each ->
-                                send("GET", each + "/balance", "unused").join().body()))
-                .containsExactly("95", "100", "5");
+        assertThat(Stream.of("ada", "bob", "platform").map(TipServiceTest::balance))
+                .containsExactly(95L, 100L, fees + 5);
+    }
+
+    @Test
+    void aDepositIsNotMistakenForAnotherUsersTip() {
+        send("POST", "eve/deposits?cents=200", "deposit").join();
+        send("POST", "eve/tips?to=fay&cents=10", "8").join();
+
+        assertThat(send("POST", "fay/deposits?cents=10", "eve/8").join().body()).isEqualTo("20");
+    }
+
+    @Test
+    void aRetriedTipByEmailKeepsItsAuthorAfterTheAddressHasChangedHands() {
+        var tip = "gus/tips-by-email?address=poet@example.com&cents=50";
+        send("POST", "gus/deposits?cents=200", "deposit").join();
+        assertThat(status("PUT", "hal/email?address=poet@example.com")).isEqualTo(200);
+        assertThat(send("POST", tip, "a").join().body()).isEqualTo("145");
+
+        assertThat(status("PUT", "hal/email?address=hal@example.com")).isEqualTo(200);
+        assertThat(send("POST", tip, "b").join().statusCode()).isEqualTo(409);
+        assertThat(status("PUT", "ivy/email?address=poet@example.com")).isEqualTo(200);
+
+        assertThat(send("POST", tip, "a").join().body()).isEqualTo("145");
+        assertThat(Stream.of("gus", "hal", "ivy").map(TipServiceTest::balance)).containsExactly(145L, 50L, 0L);
+        assertThat(send("POST", tip, "c").join().body()).isEqualTo("90");
+        assertThat(balance("ivy")).isEqualTo(50);
     }
 
     @Test
