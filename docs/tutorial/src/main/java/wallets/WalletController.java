@@ -1,12 +1,14 @@
 package wallets;
 
 import dev.casty.ActorSystem;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 /** The routes of one wallet. A request that moves money needs an idempotency key, so a client can safely repeat it. */
 @RestController
@@ -30,7 +32,14 @@ class WalletController {
     @PostMapping("/wallets/{owner}/deposits")
     Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var deposit = new Wallet.Deposit(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(deposit));
+        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(deposit));
+    }
+
+    private static String scoped(String owner, String id) {
+        if (id.isBlank()) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "Idempotency-Key must not be blank");
+        }
+        return owner + "/" + id;
     }
     // endregion deposit
 
@@ -38,7 +47,7 @@ class WalletController {
     @PostMapping("/wallets/{owner}/withdrawals")
     Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
         var withdrawal = new Wallet.Withdraw(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(withdrawal));
+        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(withdrawal));
     }
     // endregion withdraw
 
@@ -55,7 +64,7 @@ class WalletController {
         var amount = new Amount(cents);
         var payer = WalletRef.of(system, owner);
         var payee = WalletRef.of(system, to);
-        return system.transaction(payer, payee).once(owner + "/" + id).call(tx -> {
+        return system.transaction(payer, payee).once(scoped(owner, id)).call(tx -> {
             long left = payer.within(tx).ask(new Wallet.Withdraw(amount));
             payee.within(tx).ask(new Wallet.Deposit(amount));
             return new Balance(left);
@@ -71,7 +80,7 @@ class WalletController {
             @RequestParam int cents,
             @RequestHeader("Idempotency-Key") String id) {
         var payment = new Wallet.Pay(WalletRef.of(system, shop), new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(owner + "/" + id).ask(payment));
+        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(payment));
     }
     // endregion pay
 }

@@ -26,7 +26,7 @@ class TipController {
     @PostMapping("/users/{id}/deposits")
     long deposit(
             @PathVariable String id, @RequestParam long cents, @RequestHeader("Idempotency-Key") String requestId) {
-        return UserRef.of(system, id).once(id + "/" + requestId).ask(new Credit(checked(cents)));
+        return UserRef.of(system, id).once(id + "/" + nonBlank(requestId)).ask(new Credit(checked(cents)));
     }
 
     @GetMapping("/users/{id}/balance")
@@ -51,7 +51,7 @@ class TipController {
             @RequestHeader("Idempotency-Key") String requestId) {
         var email = EmailRef.of(system, Addresses.keyOf(address));
         // region lookup
-        String author = email.once(id + "/" + requestId).ask(new Email.GetOwner());
+        String author = email.once(id + "/" + nonBlank(requestId)).ask(new Email.GetOwner());
         return payTip(id, author, checked(cents), requestId);
         // endregion lookup
     }
@@ -61,7 +61,7 @@ class TipController {
         var reader = UserRef.of(system, from);
         var author = UserRef.of(system, to);
         var platform = UserRef.of(system, "platform");
-        var id = from + "/" + requestId;
+        var id = from + "/" + nonBlank(requestId);
         return system.transaction(reader, author, platform).once(id).call(tx -> {
             long left = reader.within(tx).ask(new Debit(cents + FEE)); // may refuse
             author.within(tx).ask(new Credit(cents));
@@ -70,6 +70,13 @@ class TipController {
         });
     }
     // endregion tip
+
+    private static String nonBlank(String requestId) {
+        if (requestId.isBlank()) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "Idempotency-Key must not be blank");
+        }
+        return requestId;
+    }
 
     private static long checked(long cents) {
         if (cents < 1 || cents > MAX_CENTS) {

@@ -66,6 +66,11 @@ class TipServiceTest {
     }
 
     @Test
+    void aBlankKeyIsRejected() {
+        assertThat(send("POST", "eve/deposits?cents=1", "").join().statusCode()).isEqualTo(400);
+    }
+
+    @Test
     void aDepositIsNotMistakenForAnotherUsersTip() {
         send("POST", "eve/deposits?cents=200", "deposit").join();
         send("POST", "eve/tips?to=fay&cents=10", "8").join();
