@@ -7,6 +7,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.runtime.durable.signature.Signatures;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,9 @@ public final class TypeExchange {
     private final Map<Long, String> peerSignatures = new HashMap<>();
 
     private int peerSignatureChars;
+
+    /** The ids of the readable types of which the peer has another version. Confined to the event loop. */
+    private final Set<Long> otherVersions = new HashSet<>();
 
     // ---- any thread
 
@@ -143,6 +147,14 @@ public final class TypeExchange {
             Signatures.requireReadable(written, type.signature());
             peerSignatures.remove(type.id());
             peerSignatureChars -= written.length();
+            if (!Signatures.withoutMarks(written).equals(Signatures.withoutMarks(type.signature()))) {
+                otherVersions.add(type.id());
+            }
         }
+    }
+
+    /** Returns whether {@link #requireReadable} has found that the peer has another version of the type. */
+    public boolean hasOtherVersion(SentType type) {
+        return !otherVersions.isEmpty() && otherVersions.contains(type.id());
     }
 }

@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters;
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,16 +19,15 @@ final class IgnoredComponents {
 
     private final Set<String> logged = new HashSet<>();
 
-    /** Returns the failure for a message that has just been read if it must not be handled, and otherwise null. */
-    @Nullable
-    UnknownTypeException check(Unpacker in, String message, ActorEndpoint to, HostedSystem local) {
+    /** Checks a message that has just been read, and throws {@link UnknownTypeException} if it must not be handled. */
+    void check(Unpacker in, String message, ActorEndpoint to, HostedSystem local) {
         var ignored = in.ignoredComponent();
         if (ignored == null) {
-            return null;
+            return;
         }
         var component = Descriptions.abbreviate(ignored, MAX_NAME_LENGTH).replaceAll("\\p{Cntrl}", "?");
         if (in.ignoresRequired()) {
-            return new UnknownTypeException(to.path() + " did not handle " + message
+            throw new UnknownTypeException(to.path() + " did not handle " + message
                     + ": its node runs a release without the required component " + component
                     + ". Retry when that node has been upgraded");
         }
@@ -42,6 +40,5 @@ final class IgnoredComponents {
                     message,
                     component);
         }
-        return null;
     }
 }

@@ -20,6 +20,7 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Barrier;
@@ -242,19 +243,9 @@ public final class InboundMessages {
             return handOverTagged(inbound, to, table, delivery);
         }
         int number = table.numberOf(inbound.messageId());
-        if (number < 0) {
-            refuse(inbound, unknownMessage(to, table));
-            return true;
-        }
         try {
             int start = inbound.payload().readerIndex();
-            inbound.from().types().requireReadable(table.message(number).type());
-            var in = new Unpacker(inbound.payload(), addresses);
-            var message = in.unpack(table.message(number));
-            if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
-                return true;
-            }
-            var content = withMark(inbound, to, observe(inbound, to, message));
+            var content = read(inbound, new Unpacker(inbound.payload(), addresses), to, table, number);
             var element = inbound.isAsk() ? incomingAsk(inbound, content, to, table.reply(number)) : content;
             if (!delivery.test(element)) {
                 inbound.payload().readerIndex(start); // it will be read again
@@ -267,24 +258,23 @@ public final class InboundMessages {
                             to.path() + " on " + self + " can't read the " + table.name(number) + " that was sent: "
                                     + e.getMessage(),
                             e));
-        } catch (MailboxFullException e) {
+        } catch (MailboxFullException | UnknownTypeException e) {
             refuse(inbound, e);
         }
         return true;
     }
 
-    private boolean isRefusedAsIncomplete(InboundMessage inbound, Unpacker in, String message, ActorEndpoint to) {
-        var failure = ignored.check(in, message, to, replies.local());
-        if (failure != null) {
-            refuse(inbound, failure);
+    /** Reads a message, and throws {@link UnknownTypeException} if this release must not handle it. */
+    private Object read(InboundMessage inbound, Unpacker in, ActorEndpoint to, MessageTable table, int number) {
+        if (number < 0) {
+            throw new UnknownTypeException(to.path() + " on " + self
+                    + " " + OutcomeCodec.UNKNOWN_MESSAGE + " that was sent: that node runs another version of the"
+                    + " application, which accepts " + table);
         }
-        return failure != null;
-    }
-
-    private UnknownTypeException unknownMessage(ActorEndpoint to, MessageTable table) {
-        return new UnknownTypeException(to.path() + " on " + self
-                + " " + OutcomeCodec.UNKNOWN_MESSAGE + " that was sent: that node runs another version of the"
-                + " application, which accepts " + table);
+        inbound.from().types().requireReadable(table.message(number).type());
+        var message = in.unpack(table.message(number));
+        ignored.check(in, table.name(number), to, replies.local());
+        return withMark(inbound, to, observe(inbound, to, message));
     }
 
     /** Hands over a {@code once} request or a call. It reads a slice, so that the payload's trailers can be found. */
@@ -295,23 +285,19 @@ public final class InboundMessages {
             var in = new Unpacker(inbound.payload().slice(), addresses);
             var header = TaggedAsks.readHeader(in, position != null);
             int number = table.numberOf(header.messageId());
-            if (number < 0) {
-                refuse(inbound, unknownMessage(to, table));
-                return true;
-            }
-            inbound.from().types().requireReadable(table.message(number).type());
-            var message = in.unpack(table.message(number));
-            if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
-                return true;
-            }
-            var content = withMark(inbound, to, observe(inbound, to, message));
+            var content = read(inbound, in, to, table, number);
+            boolean isConverted = position == null
+                    && inbound.from()
+                            .types()
+                            .hasOtherVersion(table.message(number).type());
+            var tag = new RequestTag(header.kind(), header.name(), header.number(), isConverted);
             var reply = TaggedAsks.withStatus(table.reply(number));
             var asker = callerOf(inbound, reply, position != null);
-            return delivery.test(replies.local().receivedRequest(content, to, asker, header.tag(), position));
+            return delivery.test(replies.local().receivedRequest(content, to, asker, tag, position));
         } catch (CodecException e) {
             var text = to.path() + " on " + self + " can't read the request that was sent: " + e.getMessage();
             refuse(inbound, new ActorFailedException(text, e));
-        } catch (MailboxFullException e) {
+        } catch (MailboxFullException | UnknownTypeException e) {
             refuse(inbound, e);
         }
         return true;

@@ -31,7 +31,7 @@ final class TaggedAsks {
     private TaggedAsks() {}
 
     /** The values that precede the message. */
-    record Header(long messageId, RequestTag tag) {}
+    record Header(long messageId, RequestTag.Kind kind, String name, long number) {}
 
     @SuppressWarnings("EnumOrdinal") // part of the protocol
     static void writeHeader(Packer out, long messageId, RequestTag tag) {
@@ -56,7 +56,7 @@ final class TaggedAsks {
         if (isDelivery == (kind == RequestTag.Kind.ID || kind == RequestTag.Kind.SOURCE)) {
             throw new CodecException("a call must be a delivery, and a once request must not");
         }
-        return new Header(messageId, new RequestTag(kind, in.unpackString(), in.unpackLong()));
+        return new Header(messageId, kind, in.unpackString(), in.unpackLong());
     }
 
     /** Extends the codec of a reply to cover a {@link RequestStatus}. */

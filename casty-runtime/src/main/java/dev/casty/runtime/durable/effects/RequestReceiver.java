@@ -156,7 +156,8 @@ final class RequestReceiver {
             return new RequestMessage(this, activation, ask, key, new Fingerprint.OfMessage(type, type, 0));
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
-        var fingerprint = Fingerprint.of(ask.message(), codecs, number, activation.persistence.state()::encode);
+        var fingerprint = Fingerprint.of(
+                ask.message(), codecs, number, tag.isConverted(), activation.persistence.state()::encode);
         return new RequestMessage(this, activation, ask, key, fingerprint);
     }
 

@@ -41,8 +41,14 @@ public record Fingerprint(String type, int signature, long content) {
         }
     }
 
-    /** Returns the fingerprint of a message with the given number. */
-    public static OfMessage of(Object message, MessageCodecs codecs, int number, StoredReply.Encoder encoder) {
+    /**
+     * Returns the fingerprint of a message with the given number.
+     *
+     * @param isConverted whether the message was read from another version of its class. It may then have lost
+     *     components, so it gets a signature of its own
+     */
+    public static OfMessage of(
+            Object message, MessageCodecs codecs, int number, boolean isConverted, StoredReply.Encoder encoder) {
         var codec = codecs.message(number);
         var hasTrailingZeros = new boolean[1];
         var bytes = encoder.encode(out -> codec.write(
@@ -53,7 +59,7 @@ public record Fingerprint(String type, int signature, long content) {
                 }),
                 message));
         var type = codecs.stableName(number);
-        int signature = Signatures.withoutMarks(codecs.signature(number)).hashCode();
+        int signature = Signatures.withoutMarks(codecs.signature(number)).hashCode() + (isConverted ? 1 : 0);
         if (!hasTrailingZeros[0]) {
             var fingerprint = new Fingerprint(type, signature, hash(bytes));
             return new OfMessage(fingerprint, fingerprint, bytes.length);

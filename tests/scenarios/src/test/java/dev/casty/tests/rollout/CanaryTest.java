@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.RequestConflictException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -193,6 +194,25 @@ class CanaryTest {
                 }
             }
             assertThat(rejected > 0).isEqualTo(declaration.startsWith("@Required"));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void aRetryThroughAnotherReleaseIsARepetitionWhereverTheActorRuns(int first, int second, @TempDir Path folder)
+            throws IOException {
+        var withNote = WalletReleases.withNote(folder, "String", "words[3]");
+        inCluster(euros, true, 1, cluster -> {
+            cluster.deploy(withNote, 0);
+            for (int wallet = 0; wallet < WALLETS; wallet++) {
+                var request = "once " + wallet;
+                cluster.run(first, request + " 100 gift");
+                cluster.run(second, request + " 100 gift");
+
+                assertThat(cluster.run(first, "get " + wallet)).isEqualTo("100");
+                assertThatThrownBy(() -> cluster.run(first, request + " 200 gift"))
+                        .isInstanceOf(RequestConflictException.class);
+            }
         });
     }
 

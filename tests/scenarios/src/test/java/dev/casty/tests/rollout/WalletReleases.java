@@ -35,6 +35,7 @@ final class WalletReleases {
             "@Revert(to = 1) static V1 toEuros(V2 state) { return new V1((int) (state.cents() / 100)); }";
     private static final String COMMANDS = """
         case "add" -> { WalletRef.of(system, words[1]).ask(new Wallet.Add(Long.parseLong(words[2])%s)); yield ""; }
+        case "once" -> { WalletRef.of(system, words[1]).once("id").ask(new Wallet.Add(Long.parseLong(words[2])%1$s)); yield ""; }
         case "get" -> WalletRef.of(system, words[1]).ask(new Wallet.Get());
         """;
 

@@ -65,11 +65,9 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     public @Nullable SagaStatus start(Object message, SagaStep.Action action) throws Exception {
         var activation = session.activation;
         var type = activation.type();
+        int number = type.messages().indexOf(message.getClass());
         var print = Fingerprint.of(
-                message,
-                type.codecs(),
-                type.messages().indexOf(message.getClass()),
-                activation.persistence.state()::encode);
+                message, type.codecs(), number, /* isConverted= */ false, activation.persistence.state()::encode);
         if (isStarted()) {
             var origin = driver.progress().origin();
             if (!print.differsFrom(new Fingerprint("", origin.signature(), origin.hash()))) {
