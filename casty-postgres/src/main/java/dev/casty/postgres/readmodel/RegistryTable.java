@@ -7,7 +7,7 @@ import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 
 /** The table {@code casty_view} for a program without views, which uses it if it can but runs without it. */
-public final class RegistryTable {
+final class RegistryTable {
     private static final String SCRIPT = "db/casty-views/R__casty_views.sql";
     private static final String PRIVILEGES = """
         SELECT has_table_privilege(t, 'SELECT') AND has_table_privilege(t, 'INSERT') AND has_table_privilege(t, 'UPDATE')
@@ -15,7 +15,7 @@ public final class RegistryTable {
         """;
 
     /** Whether the journal's user can use the table. */
-    public enum Access {
+    enum Access {
         MISSING,
         DENIED,
         GRANTED
@@ -23,7 +23,7 @@ public final class RegistryTable {
 
     private RegistryTable() {}
 
-    public static Access access(DatabaseConnection connection) throws SQLException {
+    static Access access(DatabaseConnection connection) throws SQLException {
         return connection
                 .queryFirst(
                         PRIVILEGES,
@@ -33,7 +33,7 @@ public final class RegistryTable {
     }
 
     /** Creates the table unless it exists, and returns false if the user may not do that. */
-    public static boolean create(DatabaseConnection connection) throws SQLException {
+    static boolean create(DatabaseConnection connection) throws SQLException {
         try {
             return new Migrator(connection).withRetries(Migrator.MAX_WAIT, () -> {
                 connection.execute(new Schema(connection.tables()).read(SCRIPT));
