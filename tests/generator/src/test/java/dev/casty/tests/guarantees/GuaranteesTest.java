@@ -59,7 +59,7 @@ class GuaranteesTest {
                 throw new AssertionError(checker.shrink(program, violations.getFirst(), SHRINK_LIMIT));
             }
         });
-        System.out.println(seeds + " seeds on " + storage + ": " + coverage);
+        System.out.println("up to " + seeds + " seeds on " + storage + ": " + coverage);
         return coverage;
     }
 

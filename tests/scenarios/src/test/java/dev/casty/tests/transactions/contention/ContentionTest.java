@@ -58,7 +58,7 @@ class ContentionTest {
     private void search(String storage, int seeds) {
         Seeds.forEach(seeds, seed -> run(storage, seed));
 
-        System.out.println(seeds + " seeds on " + storage + ": " + counts);
+        System.out.println("up to " + seeds + " seeds on " + storage + ": " + counts);
         if (seeds >= 20 && !storage.equals("shared")) {
             assertThat(counts)
                     .containsKeys("followers of a queued commit", "followers of a failed commit", "repetitions");
