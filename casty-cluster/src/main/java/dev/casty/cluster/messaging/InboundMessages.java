@@ -32,7 +32,6 @@ import dev.casty.runtime.durable.effects.stream.StreamProtocol;
 import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.runtime.storage.StableHash;
-import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.telemetry.MessageInfo;
 import io.netty.buffer.ByteBuf;
@@ -121,7 +120,7 @@ public final class InboundMessages {
         }
         var path = actors.exportedPath(inbound.to());
         if (path != null) {
-            return handOver(inbound, path, path.actorType(), element -> {
+            return handOver(inbound, path, MessageTable.of(path.actorType()), element -> {
                 path.deliver(element);
                 return true;
             });
@@ -163,7 +162,7 @@ public final class InboundMessages {
 
     private boolean forward(InboundMessage inbound, Forwarder target) {
         int bytes = inbound.payload().readableBytes();
-        return handOver(inbound, target, target.type(), element -> {
+        return handOver(inbound, target, MessageTable.of(target.type()), element -> {
             target.forwardInbound(element, bytes);
             return true;
         });
@@ -229,13 +228,8 @@ public final class InboundMessages {
         return handOver(
                 inbound,
                 cell,
-                cell.actorType(),
+                MessageTable.of(cell.actorType()),
                 element -> cell.deliverOrWait(element, () -> overflow.onCapacity(inbound.to())));
-    }
-
-    private boolean handOver(
-            InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
-        return handOver(inbound, to, MessageTable.of(type), delivery);
     }
 
     private boolean handOver(InboundMessage inbound, ActorEndpoint to, MessageTable table, Predicate<Object> delivery) {

@@ -63,9 +63,13 @@ public final class TopLevelActors {
                         && named.replace(cell.name(), passivated, cell);
     }
 
-    /** Weakens the reference to a passivated actor. The actor must not be reactivated before this method returns. */
-    public void markPassivated(Cell cell) {
-        named.replace(cell.name(), cell, new PassivatedActor(cell, collected));
+    /**
+     * Weakens the reference to a passivated actor. The actor must not be reactivated before this method returns.
+     *
+     * @param isRetained whether to keep the cell anyway, so that the garbage collector can't influence a simulation
+     */
+    public void markPassivated(Cell cell, boolean isRetained) {
+        named.replace(cell.name(), cell, new PassivatedActor(cell, isRetained, collected));
         for (var each = collected.poll(); each != null; each = collected.poll()) {
             named.remove(((PassivatedActor) each).name, each);
         }
@@ -221,9 +225,13 @@ public final class TopLevelActors {
     private static final class PassivatedActor extends WeakReference<Cell> {
         private final String name;
 
-        PassivatedActor(Cell cell, ReferenceQueue<Cell> collected) {
+        @SuppressWarnings("unused") // only keeps the cell reachable
+        private final @Nullable Cell retained;
+
+        PassivatedActor(Cell cell, boolean isRetained, ReferenceQueue<Cell> collected) {
             super(cell, collected);
             name = cell.name();
+            retained = isRetained ? cell : null;
         }
     }
 }

@@ -394,7 +394,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public void passivated(Cell cell) {
-        actors.markPassivated(cell);
+        actors.markPassivated(cell, !platform.isProduction());
         if (shutdown.isStopping()) {
             actors.remove(cell);
         }

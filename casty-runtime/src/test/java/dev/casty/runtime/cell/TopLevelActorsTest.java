@@ -57,7 +57,7 @@ class TopLevelActorsTest {
     void aPassivatedActorCanBeRemoved() {
         var cell = IdleCells.named("a");
         registry.addIfFree(cell);
-        registry.markPassivated(cell);
+        registry.markPassivated(cell, false);
         assertThat(registry.get("a")).isSameAs(cell);
 
         registry.remove(cell);
