@@ -33,16 +33,19 @@ public final class Seeds {
     /**
      * Runs {@code body} with {@code count} consecutive seeds, and at least with one. Stops at the first failure.
      * Once there are enough for {@link #checkSample}, {@code -Dcasty.seconds} limits the time in which new ones start.
+     *
+     * @return the number of seeds that have run, from which any expected totals must be derived
      */
-    public static void forEach(long count, Body body) {
+    public static long forEach(long count, Body body) {
         long start = System.nanoTime();
         for (long i = 0; i < Math.max(1, count); i++) {
             if (i >= MIN_SAMPLE && System.nanoTime() - start > LIMIT_NANOS) {
                 System.out.println("the time is up after " + i + " of " + count + " seeds");
-                return;
+                return i;
             }
             run(FIRST + i, "1", body);
         }
+        return Math.max(1, count);
     }
 
     /** Runs a test that derives all its steps from one seed. Replaying it therefore requires the same depth. */

@@ -167,14 +167,14 @@ class LocalLeaseTest {
     void aValidLeaseIsNeverRevokedDespiteLostResponses() {
         int seeds = Depth.scaled(300);
         var heldSteps = new AtomicLong();
-        Seeds.forEach(seeds, seed -> {
+        long runs = Seeds.forEach(seeds, seed -> {
             var world = new LocalLeaseTest();
             world.authority.random = new SplittableRandom(seed);
             world.authority.delay = 200_000_000;
             world.authority.lost = 0.2;
             heldSteps.addAndGet(world.run(seed));
         });
-        Seeds.checkSample(seeds, () -> assertThat(heldSteps).hasValueGreaterThan(10L * seeds));
+        Seeds.checkSample(runs, () -> assertThat(heldSteps).hasValueGreaterThan(10L * runs));
     }
 
     /** Returns the number of steps in which the lease was held, which is 0 if the node was almost always paused. */

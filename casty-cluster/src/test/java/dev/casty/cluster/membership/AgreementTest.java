@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
-import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,13 +23,13 @@ class AgreementTest {
 
     @Test
     void allRunningNodesAreMembersEverywhereOnceFaultsEnd() {
-        var periods = new int[SEEDS];
-        Seeds.forEach(SEEDS, seed -> periods[(int) (seed - Seeds.first())] = play(seed));
-        Arrays.sort(periods);
+        var results = IntStream.builder();
+        long runs = Seeds.forEach(SEEDS, seed -> results.add(play(seed)));
+        var periods = results.build().sorted().toArray();
         System.out.printf(
                 "%,d seeds: agreed after %d periods (median), %d (99 %%), %d (99.9 %%), %d (most)%n",
-                SEEDS, part(periods, 0.5), part(periods, 0.99), part(periods, 0.999), periods[SEEDS - 1]);
-        Seeds.checkSample(SEEDS, () -> {
+                runs, part(periods, 0.5), part(periods, 0.99), part(periods, 0.999), part(periods, 1));
+        Seeds.checkSample(runs, () -> {
             assertThat(part(periods, 0.5)).isLessThanOrEqualTo(10);
             assertThat(part(periods, 0.98)).isLessThanOrEqualTo(50);
         });

@@ -22,7 +22,7 @@ class RestartTest {
     @Test
     void aKilledProcessThatRefusesConnectionsIsDeclaredDeadWithinSeconds() {
         var total = new DoubleAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
             var others = cluster.nodes().size() - 1;
             cluster.kill(1);
@@ -34,7 +34,7 @@ class RestartTest {
             total.add(quarters / 4.0);
         });
         // The suspicion timeout alone would take five.
-        Seeds.checkSample(SEEDS, () -> assertThat(total.sum() / SEEDS).isLessThan(4.5));
+        Seeds.checkSample(runs, () -> assertThat(total.sum() / runs).isLessThan(4.5));
     }
 
     @Test

@@ -163,7 +163,7 @@ class LinearizabilityTest {
     @Test
     void theCheckerAgreesWithABruteForceSearch() {
         var explained = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var operations = anyOperations(new SplittableRandom(seed));
             boolean isExplained = anyOrderExplains(operations, new ArrayList<>());
             assertThat(Linearizability.check(operations, REGISTER).isExplained())
@@ -171,7 +171,7 @@ class LinearizabilityTest {
                     .isEqualTo(isExplained);
             explained.add(isExplained ? 1 : 0);
         });
-        Seeds.checkSample(SEEDS, () -> assertThat(explained.sum()).isBetween(SEEDS / 10L, SEEDS * 9L / 10));
+        Seeds.checkSample(runs, () -> assertThat(explained.sum()).isBetween(runs / 10L, runs * 9L / 10));
     }
 
     /** Uses few distinct values, so that many histories are linearizable. */

@@ -20,7 +20,7 @@ class DurableSeedsTest {
 
     @Test
     void noEffectEscapesBeforeItIsDurableAndEveryAskCompletes() {
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             boolean joint = seed % 2 == 1;
             var journal = new SlowJournal().hold();
             if (joint) {
@@ -32,9 +32,9 @@ class DurableSeedsTest {
             journal.writeAll();
             recover(seed, journal, chronicle);
         });
-        System.out.printf("%,d seeds: %s%n", SEEDS, outcomes);
+        System.out.printf("%,d seeds: %s%n", runs, outcomes);
         Seeds.checkSample(
-                SEEDS,
+                runs,
                 () -> assertThat(outcomes).containsKeys("answered", "ActorFailedException", "ActorStoppedException"));
     }
 

@@ -28,7 +28,7 @@ class SeedsTest {
     void noMessageIsLostDuplicatedOrReordered() {
         var sent = new LongAdder();
         var handled = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             Simulation.run(seed, simulation -> {
                 var ledger = play(simulation);
                 assertThat(ledger.findings()).as("seed " + simulation.seed()).isEmpty();
@@ -38,8 +38,8 @@ class SeedsTest {
         });
         System.out.printf(
                 "%,d seeds: %,d messages sent, %,d handled, the rest told to be lost%n",
-                SEEDS, sent.sum(), handled.sum());
-        Seeds.checkSample(SEEDS, () -> assertThat(handled.sum()).isGreaterThan(sent.sum() / 2));
+                runs, sent.sum(), handled.sum());
+        Seeds.checkSample(runs, () -> assertThat(handled.sum()).isGreaterThan(sent.sum() / 2));
     }
 
     @Test

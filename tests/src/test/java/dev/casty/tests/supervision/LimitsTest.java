@@ -188,8 +188,7 @@ class LimitsTest {
         var waits = new ArrayList<Long>();
         var rules =
                 Supervision.restart().backoff(SECOND, Duration.ofSeconds(5), 2).jitter(0.2);
-        int seeds = Depth.scaled(40);
-        Seeds.forEach(seeds, seed -> {
+        int seeds = (int) Seeds.forEach(Depth.scaled(40), seed -> {
             Simulation.run(seed, sim -> {
                 var script = new Script();
                 script.onPostRestart = ctx -> waits.add(sim.now().toMillis());

@@ -36,8 +36,8 @@ class PaxosSeedsTest {
     @Test
     void registersStayLinearizableWithFixedVoters() {
         var done = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> done.add(check(new World(seed, false)).completed));
-        Seeds.checkSample(SEEDS, () -> assertThat(done.sum()).isGreaterThan(SEEDS * 100L));
+        long runs = Seeds.forEach(SEEDS, seed -> done.add(check(new World(seed, false)).completed));
+        Seeds.checkSample(runs, () -> assertThat(done.sum()).isGreaterThan(runs * 100L));
     }
 
     /** Several nodes change the voters at once, and disks are lost. */
@@ -45,14 +45,14 @@ class PaxosSeedsTest {
     void registersStayLinearizableWhileVotersChange() {
         var reconfiguration = new LongAdder();
         var lost = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var world = check(new World(seed, true));
             reconfiguration.add(world.settled);
             lost.add(world.lostDisks);
         });
-        Seeds.checkSample(SEEDS, () -> {
-            assertThat(reconfiguration.sum()).as("changes of founders").isGreaterThan(SEEDS * 5L);
-            assertThat(lost.sum()).as("lost disks").isGreaterThan(SEEDS / 2);
+        Seeds.checkSample(runs, () -> {
+            assertThat(reconfiguration.sum()).as("changes of founders").isGreaterThan(runs * 5L);
+            assertThat(lost.sum()).as("lost disks").isGreaterThan(runs / 2);
         });
     }
 

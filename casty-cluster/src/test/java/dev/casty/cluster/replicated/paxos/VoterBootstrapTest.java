@@ -230,7 +230,7 @@ class VoterBootstrapTest {
     @Test
     void atMostOneConfigurationIsCommittedUnderAnyFailures() {
         var complete = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var world = new VoterBootstrapTest();
             world.random = new SplittableRandom(seed);
             world.add(1 + (int) (seed % 5), 2);
@@ -238,8 +238,7 @@ class VoterBootstrapTest {
             assertThat(world.committed).as("seed %d", seed).hasSizeLessThan(2);
             complete.add(world.committed.size());
         });
-        Seeds.checkSample(
-                SEEDS, () -> assertThat(complete.sum()).as("foundings").isGreaterThan(SEEDS / 4));
+        Seeds.checkSample(runs, () -> assertThat(complete.sum()).as("foundings").isGreaterThan(runs / 4));
     }
 
     /** One founder always keeps its disk, because losing all of them would erase the cluster. */

@@ -37,7 +37,7 @@ class ReplicationSeedsTest {
         var acknowledged = new LongAdder();
         var openings = new LongAdder();
         var deleted = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var world = new ReplicationSimulation(seed, nodes, consistency);
             world.reassignRandomly();
             world.run(TimeUnit.SECONDS.toNanos(3), true);
@@ -56,12 +56,12 @@ class ReplicationSeedsTest {
             deleted.add(world.checker.deleted());
         });
         // Make sure that the runs have exercised the protocol.
-        Seeds.checkSample(SEEDS, () -> {
-            assertThat(acknowledged.sum()).isGreaterThan(SEEDS * 50L);
-            assertThat(openings.sum()).isGreaterThan(SEEDS * 3L);
-            assertThat(deleted.sum()).isGreaterThan(SEEDS * 3L);
+        Seeds.checkSample(runs, () -> {
+            assertThat(acknowledged.sum()).isGreaterThan(runs * 50L);
+            assertThat(openings.sum()).isGreaterThan(runs * 3L);
+            assertThat(deleted.sum()).isGreaterThan(runs * 3L);
         });
-        System.out.println(nodes + " nodes, " + SEEDS + " seeds: " + acknowledged.sum() + " acknowledged, "
+        System.out.println(nodes + " nodes, " + runs + " seeds: " + acknowledged.sum() + " acknowledged, "
                 + deleted.sum() + " deleted, " + openings.sum() + " keys read by new owners");
     }
 }

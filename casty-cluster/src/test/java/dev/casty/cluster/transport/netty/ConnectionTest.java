@@ -145,7 +145,7 @@ class ConnectionTest {
     @Test
     void bothEndsEventuallyUseTheSameConnection() {
         var connected = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var random = new Random(seed);
             var nodes = pair();
             for (int step = 0; step < STEPS; step++) {
@@ -162,7 +162,7 @@ class ConnectionTest {
             assertThat(one == null ? null : one.otherEnd).as("seed %s", seed).isSameAs(other);
             connected.add(one == null ? 0 : 1);
         });
-        Seeds.checkSample(SEEDS, () -> assertThat(connected.sum()).isGreaterThan(SEEDS / 4));
+        Seeds.checkSample(runs, () -> assertThat(connected.sum()).isGreaterThan(runs / 4));
     }
 
     @Test

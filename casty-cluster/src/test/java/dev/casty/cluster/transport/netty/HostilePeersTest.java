@@ -250,7 +250,7 @@ class HostilePeersTest {
 
     @Test
     void garbageAfterTheHandshakeClosesTheConnection() {
-        Seeds.forEach(FUZZED, seed -> {
+        long runs = Seeds.forEach(FUZZED, seed -> {
             var random = new Random(seed);
             var client = RawClient.acceptedBy(node, (int) (1 + seed - Seeds.first()));
             clients.add(client);
@@ -262,7 +262,7 @@ class HostilePeersTest {
             client.awaitClose();
         });
 
-        awaitCount(counters -> counters.malformed.get(), FUZZED);
+        awaitCount(counters -> counters.malformed.get(), runs);
     }
 
     private static byte[] bytesOf(int value, int count) {

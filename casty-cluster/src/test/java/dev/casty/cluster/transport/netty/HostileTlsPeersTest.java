@@ -105,7 +105,7 @@ class HostileTlsPeersTest {
         restartWithShortHandshakeTimeout();
         int strangers = Depth.scaled(200);
         long before = refusals();
-        Seeds.forEach(strangers, seed -> {
+        long runs = Seeds.forEach(strangers, seed -> {
             var noise = new byte[2_000];
             new Random(seed).nextBytes(noise);
             noise[0] = seed % 2 == 0 ? 22 : noise[0];
@@ -114,7 +114,7 @@ class HostileTlsPeersTest {
             stranger.awaitClose();
         });
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> refusals() == before + strangers);
+        await().atMost(Duration.ofMinutes(1)).until(() -> refusals() == before + runs);
     }
 
     private long refusals() {

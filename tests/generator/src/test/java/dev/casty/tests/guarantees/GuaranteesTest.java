@@ -52,14 +52,14 @@ class GuaranteesTest {
 
     private static Coverage search(Checker checker, Storage storage, int seeds) {
         var coverage = new Coverage();
-        Seeds.forEach(seeds, seed -> {
+        long runs = Seeds.forEach(seeds, seed -> {
             var program = checker.generate(storage, seed);
             var violations = checker.check(program, coverage::add);
             if (!violations.isEmpty()) {
                 throw new AssertionError(checker.shrink(program, violations.getFirst(), SHRINK_LIMIT));
             }
         });
-        System.out.println("up to " + seeds + " seeds on " + storage + ": " + coverage);
+        System.out.println(runs + " seeds on " + storage + ": " + coverage);
         return coverage;
     }
 

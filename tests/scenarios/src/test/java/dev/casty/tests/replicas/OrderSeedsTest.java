@@ -21,7 +21,7 @@ class OrderSeedsTest {
     @Test
     void nothingIsLostOrReorderedWhileNodesJoinAndLeave() {
         var received = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             for (var each : Senders.run(seed, Senders::joinOrLeave)) {
                 for (int at = 0; at < each.size(); at++) {
                     assertThat(each.get(at))
@@ -31,7 +31,7 @@ class OrderSeedsTest {
                 received.add(each.size());
             }
         });
-        System.out.println(SEEDS + " seeds: " + received.sum() + " messages came in order");
+        System.out.println(runs + " seeds: " + received.sum() + " messages came in order");
     }
 
     @Test

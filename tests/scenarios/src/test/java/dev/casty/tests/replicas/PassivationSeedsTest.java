@@ -40,11 +40,11 @@ class PassivationSeedsTest {
     @ParameterizedTest
     @MethodSource("scopes")
     void withoutFaultsNoAskFailsAndNoMessageIsLostOrReordered(ClusterScope scope) {
-        Seeds.forEach(
+        long runs = Seeds.forEach(
                 SEEDS / 3,
                 seed -> ClusterSimulation.run(
                         seed, NODES, cluster -> sendWithPauses(cluster, scope.passivateAfter(IDLE))));
-        Seeds.checkSample(SEEDS / 3, () -> assertThat(starts).as("begun in all").isGreaterThan(SEEDS / 3 * 10));
+        Seeds.checkSample(runs, () -> assertThat(starts).as("begun in all").isGreaterThan(runs * 10));
     }
 
     private void sendWithPauses(ClusterSimulation cluster, ClusterScope scope) {

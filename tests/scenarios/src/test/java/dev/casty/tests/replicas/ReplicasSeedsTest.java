@@ -25,7 +25,7 @@ class ReplicasSeedsTest {
     void historiesAreLinearizable(Setup setup) {
         var answered = new LongAdder();
         var steps = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var operations = FaultyCluster.run(setup, seed);
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
@@ -34,8 +34,8 @@ class ReplicasSeedsTest {
                     .count());
             steps.add(report.steps());
         });
-        System.out.println(SEEDS + " seeds: " + answered.sum() + " answers explained in " + steps.sum() + " steps");
-        Seeds.checkSample(SEEDS, () -> assertThat(answered.sum()).isGreaterThan(SEEDS * 20L));
+        System.out.println(runs + " seeds: " + answered.sum() + " answers explained in " + steps.sum() + " steps");
+        Seeds.checkSample(runs, () -> assertThat(answered.sum()).isGreaterThan(runs * 20L));
     }
 
     @ParameterizedTest

@@ -28,14 +28,14 @@ class SingletonSeedsTest {
     void twoAreNeverActiveAtOnceAndOneEventuallyRuns() {
         var signs = new LongAdder();
         var owners = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
+        long runs = Seeds.forEach(SEEDS, seed -> {
             var tokens = run(seed);
             assertThat(tokens).as("seed %d", seed).isSorted();
             signs.add(tokens.size());
             owners.add(new HashSet<>(tokens).size());
         });
-        System.out.println(SEEDS + " seeds: " + signs.sum() + " signs under " + owners.sum() + " tokens");
-        Seeds.checkSample(SEEDS, () -> assertThat(owners.sum()).isGreaterThan(2L * SEEDS));
+        System.out.println(runs + " seeds: " + signs.sum() + " signs under " + owners.sum() + " tokens");
+        Seeds.checkSample(runs, () -> assertThat(owners.sum()).isGreaterThan(2L * runs));
     }
 
     @Test

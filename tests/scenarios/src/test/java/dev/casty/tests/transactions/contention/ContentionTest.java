@@ -56,10 +56,10 @@ class ContentionTest {
     }
 
     private void search(String storage, int seeds) {
-        Seeds.forEach(seeds, seed -> run(storage, seed));
+        long runs = Seeds.forEach(seeds, seed -> run(storage, seed));
 
-        System.out.println("up to " + seeds + " seeds on " + storage + ": " + counts);
-        if (seeds >= 20 && !storage.equals("shared")) {
+        System.out.println(runs + " seeds on " + storage + ": " + counts);
+        if (runs >= 20 && !storage.equals("shared")) {
             assertThat(counts)
                     .containsKeys("followers of a queued commit", "followers of a failed commit", "repetitions");
         }
