@@ -33,7 +33,7 @@ final class CartsFork {
     /** The unmeasured start of a round, after which cold carts are passivated as fast as they are activated. */
     private static final Duration LEAD_IN = CartId.IDLE;
 
-    static final Duration MAX_WARM_UP = Duration.ofSeconds(300);
+    static final Duration MAX_WARM_UP = Duration.ofMinutes(5);
 
     private static final Duration FORK_TIMEOUT = MAX_WARM_UP.plusMinutes(1);
 
