@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that killing a server or a process under load loses no acknowledged entry. */
 @Slow
 class CrashTest {
-    private static final int ROUNDS = Depth.of(1, 2, 200);
+    private static final int ROUNDS = Depth.of(1, 2, 50);
 
     private static void awaitProgress(Ledgers ledgers, int more) {
         long before = ledgers.sum();

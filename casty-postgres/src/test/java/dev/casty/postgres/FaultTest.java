@@ -243,7 +243,7 @@ class FaultTest {
 
     @Test
     void aLargeStateIsKept() {
-        var bytes = new byte[Depth.scaled(100) << 20];
+        var bytes = new byte[Depth.of(5, 25, 100) << 20];
         new Random(1).nextBytes(bytes);
         try (var open = journal().open()) {
             FutureReceipt.of(receipt -> open.append("/large", 1, Kind.SNAPSHOT, bytes, receipt))

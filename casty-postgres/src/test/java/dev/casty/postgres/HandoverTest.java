@@ -521,8 +521,9 @@ class HandoverTest {
             long cents = random.nextLong(1, 1_000_000);
             boolean blocks = random.nextInt(4) == 0;
             int first = random.nextInt(2);
+            var id = client + "/" + i;
             var replies = IntStream.range(first, first + random.nextInt(1, 3))
-                    .mapToObj(each -> PurseRef.of(instances.get(each % 2), from).once(client + "/" + cents))
+                    .mapToObj(each -> PurseRef.of(instances.get(each % 2), from).once(id))
                     .map(purse ->
                             blocks ? purse.ask(new Purse.PayNow(to, cents)) : purse.ask(new Purse.Pay(to, cents)));
             assertThat(replies.distinct()).hasSize(1);

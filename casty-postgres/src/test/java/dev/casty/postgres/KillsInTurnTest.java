@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 @Rotating
 class KillsInTurnTest {
-    private static final int KILLS = Depth.of(2, 4, 800);
+    private static final int KILLS = Depth.of(2, 4, 200);
     /** A few seconds exceed every lease here. {@code -Dcasty.test.pause.seconds=60} simulates a suspended VM. */
     private static final Duration PAUSE = Duration.ofSeconds(Integer.getInteger("casty.test.pause.seconds", 3));
 

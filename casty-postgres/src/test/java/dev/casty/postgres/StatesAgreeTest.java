@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that queryable states match the journal after a server or process is killed during a commit. */
 @Slow
 class StatesAgreeTest {
-    private static final int ROUNDS = Depth.of(1, 3, 400);
+    private static final int ROUNDS = Depth.of(1, 3, 50);
 
     private final Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
 

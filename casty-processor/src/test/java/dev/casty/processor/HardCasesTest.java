@@ -194,7 +194,7 @@ class HardCasesTest {
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
     void aProtocolMayHaveHundredsOfMessages(Compiler compiler) {
-        int count = Math.max(140, Depth.scaled(300)); // more than the 128 cases of one method
+        int count = Depth.of(140, 140, 300); // more than the 128 cases of one method
         var records = IntStream.range(0, count)
                 .mapToObj(i -> "record M" + i + "(int i) implements Message {}")
                 .collect(joining("\n"));

@@ -39,7 +39,7 @@ class StableHashTest {
     @Test
     void millionsOfHashesDoNotCollide() {
         var met = new HashSet<Long>();
-        int millions = Depth.scaled(1_000_000);
+        int millions = Depth.of(50_000, 250_000, 2_000_000);
         for (int number = 0; number < millions; number++) {
             met.add(StableHash.of("n" + number));
             met.add(StableHash.numbered(42, number));

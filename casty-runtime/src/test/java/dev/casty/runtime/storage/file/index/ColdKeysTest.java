@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ColdKeysTest {
-    private static final int KEYS = Math.max(2_000, Depth.scaled(50_000));
+    private static final int KEYS = Depth.of(2_500, 12_500, 50_000);
     /** A realistic timestamp. */
     private static final long TIME = 1_800_000_000_000L;
 
