@@ -6,6 +6,7 @@ import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.ResultSet;
@@ -18,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event log in PostgreSQL.
  *
+ * @param emitters the result of {@link LogStore#emitters}
  * @param migrates whether the journal may run DDL
  */
-record PostgresEventLog(ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
+record PostgresEventLog(
+        List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
         implements LogStore {
     /** Takes a condition, a direction and the leading sort keys, and the limit as its last parameter. It ends with the row that exceeds the size. */
     @SuppressWarnings("InlineFormatString") // too long to inline

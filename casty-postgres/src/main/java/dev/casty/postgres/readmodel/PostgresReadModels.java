@@ -37,7 +37,8 @@ public record PostgresReadModels(
             Catalog catalog) {
         var pool = new ConnectionPool(connections, readers, database.timeout());
         var views = new PostgresViews(tables.views(), registry, pool, connections, database.timeout(), catalog);
-        var eventLog = new PostgresEventLog(pool, identity, new DatabaseCheck(identity), catalog.migrates());
+        var eventLog = new PostgresEventLog(
+                tables.emitters(), pool, identity, new DatabaseCheck(identity), catalog.migrates());
         var copies = new PostgresCopies(
                 pool, eventLog, loggedClasses, List.copyOf(tables.views().values()));
         return new PostgresReadModels(pool, views, tables.emitters().isEmpty() ? null : eventLog, copies);

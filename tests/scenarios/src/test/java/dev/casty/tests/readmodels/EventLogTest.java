@@ -198,6 +198,22 @@ class EventLogTest {
     }
 
     @Test
+    void postgresPurgesTheEventsOfAClassThatTheProcessHasNotUsed() {
+        var schema = TestSchema.create();
+        try (var system = schema.start()) {
+            SensorRef.of(system, "a").ask(new Sensor.Reading(1));
+        }
+        schema.execute("UPDATE casty_event SET emitted_at = now() - interval '2 days'");
+        assertThat(schema.strings("SELECT id FROM casty_event")).hasSize(1);
+
+        try (var system = schema.start()) {
+            await().untilAsserted(() ->
+                    assertThat(schema.strings("SELECT id FROM casty_event")).isEmpty());
+            assertThat(all(SensorRef.of(system, "a").history(), 10)).isEmpty();
+        }
+    }
+
+    @Test
     void postgresPurgesOnlyExpiredEventsThatEveryProjectionHasPassed() {
         var schema = TestSchema.create();
         try (var system = schema.start()) {
