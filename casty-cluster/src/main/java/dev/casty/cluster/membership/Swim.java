@@ -44,6 +44,8 @@ public final class Swim {
     private long nextRound;
     private long lastActiveAt;
     private boolean left;
+    /** Whether no member list has arrived since this node was last alone. Other messages can overtake the list. */
+    private boolean isJoining;
 
     public Swim(Peer self, SwimSettings settings, RandomGenerator random, SwimEffects effects, long now) {
         this.self = self;
@@ -144,7 +146,7 @@ public final class Swim {
             return; // a seed that is an alias of this node
         }
         compensateForPause(now);
-        boolean wasAlone = members.states().live().size() == 0;
+        isJoining |= members.states().live().size() == 0;
         message.rumors().forEach(each -> merge(each, now));
         if (members.states().of(message.from()) == null) {
             // The sender is evidently alive. It will gossip its actual incarnation itself.
@@ -169,19 +171,13 @@ public final class Swim {
             case Compare compare -> antiEntropy.onCompare(compare);
             case State state -> {
                 antiEntropy.onState(state);
-                if (wasAlone) {
-                    pingAll();
+                if (isJoining) {
+                    isJoining = false;
+                    // Members ignore this node's items until they know it, and gossip would take several periods.
+                    members.states().live().all().forEach(prober::ping);
                 }
             }
         }
-    }
-
-    /**
-     * Pings all members after joining. They ignore this node's items until they know it, and gossip would take several
-     * periods to reach them all.
-     */
-    private void pingAll() {
-        members.states().live().all().forEach(prober::ping);
     }
 
     private void merge(Rumor rumor, long now) {

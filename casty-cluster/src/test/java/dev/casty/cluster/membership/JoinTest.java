@@ -65,6 +65,14 @@ class JoinTest {
     }
 
     @Test
+    void allMembersLearnOfAJoinImmediatelyIfGossipOvertakesTheSeedsReply() {
+        var cluster = SimulatedCluster.seeded(1).startAll(30);
+        cluster.start(30, 0).receive(new SwimMessage.Gossip(cluster.node(1).peer(), List.of()));
+        cluster.run(0.5);
+        assertThat(cluster.agrees()).isTrue();
+    }
+
+    @Test
     void manyMayJoinAtOnce() {
         var cluster = SimulatedCluster.seeded(1);
         for (int number = 0; number < 200; number++) {
