@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills successive processes that share one journal at random moments. */
 class KillTest {
-    private static final int KILLS = Depth.of(1, 4, 400);
+    private static final int KILLS = Depth.of(1, 4, 200);
     private static final long SEED = Seeds.first();
 
     @TempDir

@@ -197,7 +197,8 @@ class LimitsTest {
             });
         });
         assertThat(waits).hasSize(seeds).allMatch(wait -> wait >= 800 && wait <= 1200);
-        Seeds.checkSample(seeds, () -> assertThat(waits.stream().distinct()).hasSizeGreaterThan(seeds / 2));
+        int maxDistinct = Math.min(seeds, 1200 - 800 + 1);
+        Seeds.checkSample(seeds, () -> assertThat(waits.stream().distinct()).hasSizeGreaterThan(maxDistinct / 2));
     }
 
     @Test
