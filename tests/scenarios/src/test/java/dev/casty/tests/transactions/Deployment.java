@@ -64,6 +64,7 @@ record Deployment(
                 nodes == 1
                         ? schema::start
                         : () -> ClusterSystem.start(ClusterConfig.local()
+                                .lease(Duration.ofSeconds(10))
                                 .port(0)
                                 .askTimeout(PATIENCE)
                                 .journal(schema.journal())

@@ -28,10 +28,7 @@ import org.junit.jupiter.api.Test;
 /** In a single process, a transaction with an id may follow another one whose commit is only queued. Account 1 begins with 100 cents, and 2 to 4 with 1. */
 class QueuedCommitsTest {
     private final GatedJournal journal = new GatedJournal(new SharedMemoryJournal().open());
-    private final ActorSystem system = ActorSystem.builder()
-            .journal(() -> journal)
-            .askTimeout(Duration.ofMinutes(1))
-            .build();
+    private final ActorSystem system = PatientScheduler.startSystem(() -> journal);
     private final List<SystemEvent> events = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> hasAsked = new CompletableFuture<>();
 
