@@ -49,6 +49,7 @@ final class CashierProcess {
                 System.out.println("wrong " + request + " " + e);
                 return;
             } catch (AskException e) {
+                System.out.println("failed " + request + " " + e.toString().replace('\n', ' '));
                 LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
         }

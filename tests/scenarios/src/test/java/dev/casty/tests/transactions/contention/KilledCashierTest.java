@@ -44,6 +44,7 @@ class KilledCashierTest {
     private final List<SerialOrder.Operation> history = new ArrayList<>();
     private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
     private @Nullable Process cashier;
+    private String lastFailure = "none";
     private long clock;
     private int transfers;
 
@@ -108,7 +109,9 @@ class KilledCashierTest {
 
     private void restart(String journal) throws IOException, InterruptedException {
         kill();
-        var process = Jvm.of(CashierProcess.class, "-Xmx512m", "-XX:TieredStopAtLevel=1")
+        // On a file journal, the purses store their request ids, and an audit must fit all of them into a quarter of
+        // the heap.
+        var process = Jvm.of(CashierProcess.class, "-Xmx1g", "-XX:TieredStopAtLevel=1")
                 .command(journal)
                 .redirectErrorStream(true)
                 .start();
@@ -143,8 +146,10 @@ class KilledCashierTest {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
         while (open.size() > requests) {
             var line = output.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            if (line == null || line.startsWith("wrong")) {
-                throw new AssertionError(Objects.requireNonNullElse(line, "no answer to " + open.keySet()));
+            if (line == null || System.nanoTime() - deadline > 0) {
+                throw new AssertionError("no answer to " + open.keySet() + "; last failure: " + lastFailure);
+            } else if (line.startsWith("wrong")) {
+                throw new AssertionError(line);
             }
             var answer = ANSWER.matcher(line);
             if (answer.matches()) {
@@ -153,6 +158,8 @@ class KilledCashierTest {
                         Stream.of(answer.group(2).split(", "))
                                 .map(Access::parse)
                                 .toList());
+            } else if (line.startsWith("failed")) {
+                lastFailure = line;
             } else {
                 System.out.println(line);
             }
