@@ -20,9 +20,11 @@ final class Gateway {
     record OneWayCall(int effect) implements Tracked {}
 
     private final World world;
+    private final int instance;
 
     Gateway(@Provided World world) {
         this.world = world;
+        instance = world.nextCaller();
     }
 
     @On
@@ -48,6 +50,7 @@ final class Gateway {
     }
 
     private boolean succeeds(Tracked call, GatewayContext ctx) {
-        return world.call(Program.GATEWAY, call.effect(), ctx.deliveryId().orElse(""));
+        return world.call(
+                Program.GATEWAY, instance, call.effect(), ctx.deliveryId().orElse(""));
     }
 }

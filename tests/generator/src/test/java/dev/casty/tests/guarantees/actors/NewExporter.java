@@ -18,16 +18,18 @@ final class NewExporter {
     static final String NAME = "new-exporter";
 
     private final World world;
+    private final int instance;
 
     NewExporter(@Provided World world) {
         this.world = world;
+        instance = world.nextCaller();
     }
 
     @On
     @Retry(abortOn = InjectedFailure.class)
     void export(Emitted<Worker.Event> emitted, NewExporterContext ctx) {
         var event = (Worker.Exported) emitted.event();
-        if (!world.call(NAME, event.effect(), ctx.deliveryId().orElse(""))) {
+        if (!world.call(NAME, instance, event.effect(), ctx.deliveryId().orElse(""))) {
             throw new InjectedFailure(true);
         }
     }

@@ -17,16 +17,18 @@ final class OldExporter {
     static final String NAME = "old-exporter";
 
     private final World world;
+    private final int instance;
 
     OldExporter(@Provided World world) {
         this.world = world;
+        instance = world.nextCaller();
     }
 
     /** The limit must not apply to events. */
     @On
     @Retry(maxAttempts = 2)
     void export(Worker.Exported event, OldExporterContext ctx) {
-        if (!world.call(NAME, event.effect(), ctx.deliveryId().orElse(""))) {
+        if (!world.call(NAME, instance, event.effect(), ctx.deliveryId().orElse(""))) {
             throw new InjectedFailure(true);
         }
     }

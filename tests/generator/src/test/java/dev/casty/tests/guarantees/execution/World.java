@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
 /** Everything outside the actors: the program, the recorder and the external system. All nodes share one instance. */
@@ -31,6 +32,7 @@ public final class World {
     private final Map<ActorSystem, WitnessRef> witnesses = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> handlerFailures = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> callFailures = new ConcurrentHashMap<>();
+    private final AtomicInteger callers = new AtomicInteger();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
     private final Map<Object, List<Cancellable>> timers = Collections.synchronizedMap(new IdentityHashMap<>());
     private final Map<List<Object>, Object> behaviors = new ConcurrentHashMap<>();
@@ -160,11 +162,16 @@ public final class World {
         isRepaired = true;
     }
 
+    /** Numbers the instances of the actors that call the external system, in the order of their creation. */
+    public int nextCaller() {
+        return callers.incrementAndGet();
+    }
+
     /** Calls the external system on behalf of a non-durable actor, and returns whether the call has succeeded. */
-    public boolean call(String actor, int effect, String deliveryId) {
+    public boolean call(String actor, int instance, int effect, String deliveryId) {
         int failures = ((Command.Call) recorder.effect(effect).command()).failures();
         boolean succeeds = !externalOutage && callFailures.merge(effect, 1, Integer::sum) > failures;
-        recorder.add(new Called(recorder.now(), actor, effect, deliveryId, succeeds));
+        recorder.add(new Called(recorder.now(), actor, instance, effect, deliveryId, succeeds));
         return succeeds;
     }
 

@@ -7,6 +7,7 @@ import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import java.util.ArrayList;
@@ -164,14 +165,22 @@ final class Channels {
                 .toList();
         Called newest = null;
         for (var call : calls) {
-            if (newest != null && call.effect() < newest.effect()) {
+            if (newest == null || call.effect() >= newest.effect()) {
+                newest = call;
+            } else if (!isRepeatedAfterPause(call, newest)) {
                 boolean repaired =
                         history.calls(history.effect(newest.effect())).getLast().id() > call.id();
                 violations.add(Violation.of(
                         repaired ? Kind.CALLS_REPLAYED : Kind.STALE_CALL_WINS, "%s came after %s", call, newest));
-            } else {
-                newest = call;
             }
         }
+    }
+
+    /** A paused instance may resume after it has been replaced, even in the middle of its handler, where nothing can fence it off. */
+    private boolean isRepeatedAfterPause(Called call, Called newest) {
+        return call.instance() < newest.instance()
+                && history.calls(history.effect(call.effect())).getFirst().id() < newest.id()
+                && history.all(Injected.class).stream()
+                        .anyMatch(each -> each.fault() == Fault.PAUSE && each.id() < newest.id());
     }
 }

@@ -13,6 +13,8 @@ import dev.casty.tests.guarantees.trace.Observation.Stuck;
 import dev.casty.tests.guarantees.trace.Observation.Warning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the oracle's verdicts on deliveries, calls and reminders. */
 class OracleTest {
@@ -39,7 +41,7 @@ class OracleTest {
     }
 
     private void call(Effect effect, boolean succeeds) {
-        trace.add(at -> new Called(at, effect.receiver(), effect.id(), "id-" + effect.id(), succeeds));
+        trace.add(at -> new Called(at, effect.receiver(), 1, effect.id(), "id-" + effect.id(), succeeds));
     }
 
     @Test
@@ -127,10 +129,27 @@ class OracleTest {
         assertThat(trace.violations()).containsExactly(Kind.STALE_CALL_WINS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PAUSE, 0, true, 0", "PAUSE, 1, true, 1", "PAUSE, 2, true, 1", "PAUSE, 0, false, 1", "CRASH, 0, true, 1"
+    })
+    void onlyAReplacedInstanceMayRepeatAnOlderCallAndOnlyAfterAPause(
+            Fault fault, int instance, boolean isRepetition, int violations) {
+        var first = commit(CALL);
+        var second = commit(CALL);
+        trace.add(at -> new Injected(at, fault));
+        if (isRepetition) {
+            call(first, true);
+        }
+        call(second, true);
+        trace.add(at -> new Called(at, first.receiver(), instance, first.id(), "id-" + first.id(), true));
+
+        assertThat(trace.violations()).hasSize(violations).allMatch(Kind.STALE_CALL_WINS::equals);
+    }
+
     @Test
     void twoCallsMustNotShareAnId() {
         for (var call : List.of(commit(CALL), commit(CALL))) {
-            trace.add(at -> new Called(at, call.receiver(), call.id(), "same", true));
+            trace.add(at -> new Called(at, call.receiver(), 1, call.id(), "same", true));
         }
 
         assertThat(trace.violations()).containsExactly(Kind.DELIVERY_ID_REUSED);

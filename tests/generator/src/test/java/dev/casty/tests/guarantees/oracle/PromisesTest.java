@@ -68,7 +68,7 @@ class PromisesTest {
     @Test
     void anEventMustNotReachAFollowerThatWasAddedLater() {
         var event = commit(new Command.Call(Command.Style.EVENT, 0, List.of()));
-        trace.add(at -> new Called(at, "added", event.id(), "id", true));
+        trace.add(at -> new Called(at, "added", 1, event.id(), "id", true));
 
         assertViolation(0, Kind.MISROUTED);
     }

@@ -107,8 +107,9 @@ public sealed interface Observation {
         }
     }
 
-    /** The external system received a call from the given non-durable actor. */
-    record Called(Moment at, String actor, int effect, String deliveryId, boolean succeeded) implements Observation {}
+    /** The external system received a call from a non-durable actor, whose later instances have higher numbers. */
+    record Called(Moment at, String actor, int instance, int effect, String deliveryId, boolean succeeded)
+            implements Observation {}
 
     /** The value that belongs to an effect was created, or was found in a message, a reply or a state. */
     record Carried(Moment at, int effect, long amount, int length, int hash) implements Observation {}
