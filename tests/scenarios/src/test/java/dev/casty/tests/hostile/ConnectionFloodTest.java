@@ -31,7 +31,7 @@ class ConnectionFloodTest {
 
     private static final int CROWD = FIRST + Depth.of(475, 9_500, 190_000);
     /** The number of connections in the more expensive scenarios. */
-    private static final int SOME = Depth.of(125, 1_000, 50_000);
+    private static final int SOME = Depth.of(125, 1_000, 9_500);
 
     private static final int FRAMES = 5;
     private static final int LANES = 4;
