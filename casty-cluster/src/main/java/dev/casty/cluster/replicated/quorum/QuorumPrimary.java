@@ -67,8 +67,8 @@ public final class QuorumPrimary implements ShardPrimary {
     private volatile boolean continuesOwnership;
 
     private volatile Object ownershipToken = new Object();
-    /** Writes that arrived before the epoch opened. */
-    private final List<Runnable> deferred = new ArrayList<>();
+    /** Writes that arrived before the epoch opened. They go to a successor if it never does. */
+    private final List<Consumer<QuorumPrimary>> deferred = new ArrayList<>();
 
     private final PendingWrites pending = new PendingWrites();
 
@@ -418,7 +418,7 @@ public final class QuorumPrimary implements ShardPrimary {
     @Override
     public void append(String key, long sequence, Entry entry, Receipt receipt) {
         if (continuesOwnership && phase != Phase.OPEN && phase != Phase.CLOSED) {
-            deferred.add(() -> append(key, sequence, entry, receipt));
+            deferred.add(primary -> primary.append(key, sequence, entry, receipt));
             return;
         }
         if (phase != Phase.OPEN) {
@@ -510,7 +510,7 @@ public final class QuorumPrimary implements ShardPrimary {
     private void runDeferred() {
         var writes = List.copyOf(deferred);
         deferred.clear();
-        writes.forEach(Runnable::run);
+        writes.forEach(each -> each.accept(this));
     }
 
     void send(long replica, ReplicationMessage message) {

@@ -60,11 +60,19 @@ class ScalingSeedsTest {
 
     @Test
     void foundersMayLeaveTogether() {
-        Seeds.forEach(SEEDS, seed -> {
-            ScaledCluster.run(seed, 4 + Math.floorMod(seed, 4), cluster -> {
-                cluster.leaveUnnoticed(cluster.pick(cluster.size() - 2));
-                cluster.settle();
-            });
+        Seeds.forEach(SEEDS, ScalingSeedsTest::shrinkToTwoAtOnce);
+    }
+
+    /** With this seed, a shard's new replica leaves before it is up to date, while orders wait for it. */
+    @Test
+    void waitingWritesSurviveASecondChangeOfReplicas() {
+        shrinkToTwoAtOnce(920_218);
+    }
+
+    private static void shrinkToTwoAtOnce(long seed) {
+        ScaledCluster.run(seed, 4 + Math.floorMod(seed, 4), cluster -> {
+            cluster.leaveUnnoticed(cluster.pick(cluster.size() - 2));
+            cluster.settle();
         });
     }
 
