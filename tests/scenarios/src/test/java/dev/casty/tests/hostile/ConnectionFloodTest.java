@@ -13,10 +13,12 @@ import dev.casty.depth.Slow;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,7 @@ class ConnectionFloodTest {
     /** The allowed growth in memory, regardless of the number of connections. */
     private static final long MAX_BYTES = 4 << 20;
     /** The allowed growth while the node remembers the address of each admitted client, which it does for a minute. */
-    private static final long MAX_BYTES_WITH_ADDRESSES = 6 << 20;
+    private static final long MAX_BYTES_WITH_ADDRESSES = Math.max(6 << 20, 2_000L * SOME);
 
     @TempDir
     private Path logs;
@@ -149,6 +151,12 @@ class ConnectionFloodTest {
         crowd.forEach(Intruder::close);
 
         check("are let in and send noise", MAX_BYTES_WITH_ADDRESSES, before, during, node.usedBytes("after"));
+        if (Depth.isBeforeRelease()) {
+            Awaitility.await("the node to forget the addresses")
+                    .pollInterval(Duration.ofSeconds(5))
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() -> node.usedBytes("at" + System.nanoTime()) - before < MAX_BYTES);
+        }
     }
 
     /** Each client poses as a different node. Some send session frames that contain garbage. */
