@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks that each key has a single history. Of any two acknowledged states, one must be a prefix of the other, and all
@@ -30,7 +31,7 @@ final class HistoryChecker {
     /** Records an acknowledged deletion. */
     void deleted(String key, WriteHistory history) {
         deleted++;
-        if (!wasDeleted(key, history)) {
+        if (!wasDeleted(key, history) && !wasReplaced(key, history)) {
             longest.put(key, List.of());
             deletedIds.addAll(history.ids());
         }
@@ -45,21 +46,30 @@ final class HistoryChecker {
     private void detectRecreation(String key, WriteHistory history) {
         var known = longest.getOrDefault(key, List.of());
         if (!known.isEmpty() && !history.ids().contains(known.getFirst())) {
-            deletions.getOrDefault(key, Set.of()).stream()
-                    .filter(each -> each.size() >= known.size()
-                            && each.subList(0, known.size()).equals(known))
-                    .findFirst()
-                    .ifPresent(each -> {
-                        longest.put(key, List.of());
-                        deletedIds.addAll(each);
-                    });
+            deletionsOf(key, known).findFirst().ifPresent(each -> {
+                longest.put(key, List.of());
+                deletedIds.addAll(each);
+            });
         }
+    }
+
+    /** Returns whether a client tried to delete this state, and the key has started again since. IDs grow with time. */
+    private boolean wasReplaced(String key, WriteHistory history) {
+        var known = longest.getOrDefault(key, List.of());
+        return !known.isEmpty() && deletionsOf(key, history.ids()).anyMatch(each -> each.getLast() < known.getFirst());
+    }
+
+    /** Returns the states that clients have tried to delete, and that start with the given writes. */
+    private Stream<List<Long>> deletionsOf(String key, List<Long> writes) {
+        return deletions.getOrDefault(key, Set.of()).stream()
+                .filter(each -> each.size() >= writes.size()
+                        && each.subList(0, writes.size()).equals(writes));
     }
 
     /** Records the acknowledgment of the history's last write, which may arrive late. */
     void acknowledged(String key, WriteHistory history) {
         acknowledgements++;
-        if (wasDeleted(key, history)) {
+        if (wasDeleted(key, history) || wasReplaced(key, history)) {
             return; // A late acknowledgment of a state that has since been deleted.
         }
         detectRecreation(key, history);
