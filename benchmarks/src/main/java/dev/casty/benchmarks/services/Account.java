@@ -5,12 +5,17 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.RequestRetention;
 
-/** A durable counter that changes with or without an event. */
+/**
+ * A durable counter that changes with or without an event. Its request ids expire during a run, because a file journal
+ * keeps them in the actor's state, and millions of them would exceed the memory budget.
+ */
 @Actor
 @Durable
 @Keyed("account")
 @Emits(Account.Credited.class)
+@RequestRetention(time = "5s")
 final class Account {
     record Credit(boolean emits) {}
 
