@@ -1,5 +1,6 @@
 package dev.casty.cluster.messaging;
 
+import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.spi.ActorType;
 
@@ -7,13 +8,8 @@ import dev.casty.spi.ActorType;
 public interface Forwarder extends ActorEndpoint {
     ActorType<?, ?> type();
 
-    /** Forwards a barrier, or another element whose size is negligible. */
-    default void forwardInbound(Object element) {
-        forwardInbound(element, 0);
-    }
-
-    /** Forwards a message or an ask that took this many bytes on the wire. */
-    void forwardInbound(Object element, int bytes);
+    /** Forwards a message or an ask that took this many bytes on the wire, or a barrier, which counts as none. */
+    void forwardInbound(PeerLink from, Object element, int bytes);
 
     /**
      * Returns whether further messages must wait, because the forwarder or the actor's mailbox is full. If so, the

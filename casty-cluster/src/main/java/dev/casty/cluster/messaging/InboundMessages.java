@@ -73,18 +73,10 @@ public final class InboundMessages {
     }
 
     public void ask(PeerLink from, Addressing addressing, ByteBuf item) {
-        accept(new InboundMessage(
-                from,
-                readVarint(item),
-                readDeadline(from, item),
-                addressing,
-                ActorAddress.read(item, nameCache),
-                readLong(item),
-                item));
-    }
-
-    private static long readDeadline(PeerLink from, ByteBuf item) {
-        return from.receivedAt() + TimeUnit.MILLISECONDS.toNanos(readVarint(item));
+        long number = readVarint(item);
+        long deadline = from.receivedAt() + TimeUnit.MILLISECONDS.toNanos(readVarint(item));
+        var to = ActorAddress.read(item, nameCache);
+        accept(new InboundMessage(from, number, deadline, addressing, to, readLong(item), item));
     }
 
     private void accept(InboundMessage inbound) {
@@ -163,18 +155,18 @@ public final class InboundMessages {
     private boolean forward(InboundMessage inbound, Forwarder target) {
         int bytes = inbound.payload().readableBytes();
         return handOver(inbound, target, MessageTable.of(target.type()), element -> {
-            target.forwardInbound(element, bytes);
+            target.forwardInbound(inbound.from(), element, bytes);
             return true;
         });
     }
 
     /** Routes an incoming barrier along the same path as the messages before it. */
-    public void barrier(Barrier barrier, ActorAddress to) {
-        overflow.afterBacklog(to, () -> deliverBarrier(barrier, to));
+    public void barrier(PeerLink from, Barrier barrier, ActorAddress to) {
+        overflow.afterBacklog(to, () -> deliverBarrier(from, barrier, to));
     }
 
     /** Reaches a barrier once each actor of a shard has handled its earlier messages, here or on another node. */
-    public void shardBarrier(Barrier barrier, ByteBuf item) {
+    public void shardBarrier(PeerLink from, Barrier barrier, ByteBuf item) {
         var shard = Shard.read(item);
         var names = new TreeSet<>(actors.withPendingMessages(shard));
         for (var each : overflow.actors()) {
@@ -185,22 +177,22 @@ public final class InboundMessages {
             }
         }
         var countDown = RemoteBarriers.countDown(names.size() + 1, barrier::reach);
-        names.forEach(name -> barrier(new Barrier(countDown), new ActorAddress.Named(name)));
+        names.forEach(name -> barrier(from, new Barrier(countDown), new ActorAddress.Named(name)));
         countDown.run();
     }
 
-    private void deliverBarrier(Barrier barrier, ActorAddress to) {
+    private void deliverBarrier(PeerLink from, Barrier barrier, ActorAddress to) {
         var cell = actors.find(to);
         var elsewhere = to instanceof ActorAddress.Named named
                 ? actors.hosted(named.name()).forwarder(named.name())
                 : null;
         var older = cell == null ? null : actors.backlogForwarder(cell);
         if (older != null) {
-            older.forwardInbound(barrier);
+            older.forwardInbound(from, barrier, 0);
         } else if (cell != null) {
             cell.enqueueBarrier(barrier);
         } else if (elsewhere != null) {
-            elsewhere.forwardInbound(barrier);
+            elsewhere.forwardInbound(from, barrier, 0);
         } else {
             barrier.reach();
         }

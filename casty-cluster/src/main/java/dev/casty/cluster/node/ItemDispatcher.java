@@ -51,7 +51,7 @@ record ItemDispatcher(
             case ItemKind.FAILURE -> replies.failure(from, item);
             case ItemKind.TO_ASKER -> replies.toAsker(from, item);
             case ItemKind.FAIL_ASKER -> replies.failAsker(item);
-            case ItemKind.STOP -> stop(ActorAddress.read(item));
+            case ItemKind.STOP -> stop(from, ActorAddress.read(item));
             case ItemKind.WATCH, ItemKind.MOVED_WATCH -> watch(from, item, kind == ItemKind.MOVED_WATCH);
             case ItemKind.UNWATCH ->
                 watches.onUnwatch(from, readVarint(item), actors.findWatched(ActorAddress.read(item)));
@@ -74,8 +74,8 @@ record ItemDispatcher(
             }
             case ItemKind.TAKE -> sharding.network().onTakeRequest(item);
             case ItemKind.BARRIER ->
-                messages.barrier(barriers.arrived(from, readVarint(item)), ActorAddress.read(item));
-            case ItemKind.SHARD_BARRIER -> messages.shardBarrier(barriers.arrived(from, readVarint(item)), item);
+                messages.barrier(from, barriers.arrived(from, readVarint(item)), ActorAddress.read(item));
+            case ItemKind.SHARD_BARRIER -> messages.shardBarrier(from, barriers.arrived(from, readVarint(item)), item);
             case ItemKind.REACHED -> barriers.reached(from, item);
             case ItemKind.PROBE -> deadlocks.onProbe(item);
             case ItemKind.PAUSE -> from.backpressure().pause(ActorAddress.read(item));
@@ -95,14 +95,14 @@ record ItemDispatcher(
         return new MalformedException("unknown item kind " + kind);
     }
 
-    private void stop(ActorAddress address) {
+    private void stop(PeerLink from, ActorAddress address) {
         var moved = address instanceof ActorAddress.Named named && actors.find(address) == null
                 ? sharding.actors().movedTarget(named.name())
                 : null;
         if (moved == null) {
             actors.stop(address);
         } else {
-            moved.forwardStop();
+            moved.forwardStop(from);
         }
     }
 

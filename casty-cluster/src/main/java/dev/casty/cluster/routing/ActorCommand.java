@@ -17,8 +17,8 @@ interface ActorCommand {
     /** Sends the command to the actor's node. Returns false if that node has been declared dead. */
     boolean sendRemote(PeerLink link, ActorAddress address);
 
-    /** Completes the command when the actor can't be found. */
-    void onNotFound(Supplier<? extends AskException> error);
+    /** Completes the command when the actor can't be found. A stop or an unwatch then has nothing left to do. */
+    default void onNotFound(Supplier<? extends AskException> error) {}
 
     /** Stops the actor. */
     record Stop() implements ActorCommand {
@@ -30,11 +30,6 @@ interface ActorCommand {
         @Override
         public boolean sendRemote(PeerLink link, ActorAddress address) {
             return link.send(out -> address.write(out.writeByte(ItemKind.STOP)));
-        }
-
-        @Override
-        public void onNotFound(Supplier<? extends AskException> error) {
-            // There is nothing to stop.
         }
     }
 
@@ -99,11 +94,6 @@ interface ActorCommand {
         public boolean sendRemote(PeerLink link, ActorAddress address) {
             watches.unwatch(link, address, target, watcher);
             return true;
-        }
-
-        @Override
-        public void onNotFound(Supplier<? extends AskException> error) {
-            // There is no watch to remove.
         }
     }
 

@@ -16,7 +16,7 @@ public final class HandoverOrdering {
     /** Called when an actor has started. */
     public void started(HostedActor cell, NamedTarget target) {
         target.started(cell);
-        if (target.hasOlderMessages(cell)) {
+        if (target.route().hasOlderMessages(cell)) {
             pending.put(cell, target);
         }
     }
@@ -25,7 +25,7 @@ public final class HandoverOrdering {
     @Nullable
     public NamedTarget queueFor(HostedActor cell) {
         var target = pending.isEmpty() ? null : pending.get(cell);
-        if (target != null && !target.hasOlderMessages(cell)) {
+        if (target != null && !target.route().hasOlderMessages(cell)) {
             pending.remove(cell);
             return null;
         }

@@ -153,8 +153,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     }
 
     @Override
-    public void forwardInbound(Object element, int bytes) {
-        if (!route.passOn(element, bytes)) {
+    public void forwardInbound(PeerLink from, Object element, int bytes) {
+        if (!route.passOn(from, element, bytes)) {
             reject(
                     element,
                     () -> new MailboxFullException(
@@ -413,11 +413,6 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         return route.leadsElsewhere();
     }
 
-    /** Returns whether older messages are still being forwarded to the cell. */
-    boolean hasOlderMessages(HostedActor cell) {
-        return route.hasOlderMessages(cell);
-    }
-
     /** Returns whether a spawn or a message is still waiting for the lookup. */
     public boolean isAwaited() {
         return spec != null || route.hasMessages();
@@ -453,7 +448,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     }
 
     /** Passes on a stop from a node that doesn't know yet that the actor has moved. Call it on the loop. */
-    public void forwardStop() {
-        forwardInbound(new ActorCommand.Stop(), 0);
+    public void forwardStop(PeerLink from) {
+        forwardInbound(from, new ActorCommand.Stop(), 0);
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * the last message, and holds new messages until the barrier is reached.
  *
  * <p>If the actor has moved to this node, that barrier and the messages before it come back here. They must pass even
- * if the actor has stopped again in the meantime, or the barrier would wait for itself.
+ * if the actor has stopped again in the meantime, or the barrier would wait for itself. Only a node whose own messages
+ * are among them has to wait for that barrier, like a local sender.
  *
  * <p>Nodes with stale views of each other can deadlock, each holding the other's barrier behind its own. Messages
  * forwarded by other nodes therefore wait only until a deadline.
@@ -144,11 +145,11 @@ final class Route {
      * Like {@link #buffer}, but called on the loop, so it flushes or starts the lookup immediately. Returns false if
      * there is no space.
      */
-    boolean passOn(Object element, int bytes) {
+    boolean passOn(PeerLink from, Object element, int bytes) {
         boolean isAdded;
         boolean startsLookup;
         synchronized (this) {
-            isAdded = buffer().addForwarded(element, bytes, loop().nanoTime() + target.context.handoverNanos());
+            isAdded = buffer().addForwarded(from, element, bytes, loop().nanoTime() + target.context.handoverNanos());
             startsLookup = isAdded && !locating && needsLookup(element);
             locating |= startsLookup;
             flush();
@@ -348,7 +349,7 @@ final class Route {
 
     // ---- flushing: on the loop
 
-    private void scheduleFlush() {
+    private synchronized void scheduleFlush() {
         var pending = buffer();
         if (!pending.isFlushScheduled) {
             pending.isFlushScheduled = true;
@@ -359,10 +360,6 @@ final class Route {
     private synchronized void runScheduledFlush(RouteBuffer pending) {
         pending.isFlushScheduled = false;
         flush();
-    }
-
-    private synchronized void onMailboxCapacity() {
-        scheduleFlush();
     }
 
     /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
@@ -384,11 +381,11 @@ final class Route {
     private boolean flush(RouteBuffer pending, Object current) {
         pending.isMailboxFull = false;
         Predicate<Object> sender = element -> send(pending, element, current);
-        return pending.sendLeftover(sender)
-                && (!promoteForwarded(pending) || pending.sendLeftover(sender))
+        return pending.sendLeftover(current, sender)
+                && (!promoteForwarded(pending) || pending.sendLeftover(current, sender))
                 && pending.barriers().isEmpty()
                 && !holdsLocalSenders(pending)
-                && pending.sendWaiting(sender);
+                && pending.sendWaiting(current, sender);
     }
 
     private boolean holdsLocalSenders(RouteBuffer pending) {
@@ -424,7 +421,7 @@ final class Route {
     private boolean send(RouteBuffer pending, Object element, Object current) {
         try {
             if (current instanceof HostedActor localCell) {
-                pending.isMailboxFull = !NamedTarget.deliverOrWait(localCell, element, this::onMailboxCapacity);
+                pending.isMailboxFull = !NamedTarget.deliverOrWait(localCell, element, this::scheduleFlush);
                 return !pending.isMailboxFull;
             }
             if (!target.send((PeerLink) current, element)) {
@@ -452,13 +449,13 @@ final class Route {
 
     /**
      * Returns whether messages from other nodes must queue behind those of the actor's previous cell and those
-     * forwarded since. They need not wait for barriers to other nodes, which only order the messages of local senders.
+     * forwarded since. A barrier to another node matters only if it follows forwarded messages.
      */
     synchronized boolean hasOlderMessages(HostedActor current) {
         return destination != current
                 && (!target.isSharded()
                         || buffer != null
-                                && (buffer.barriers().hasLocal() || buffer.hasLeftover() || buffer.isBlocked()));
+                                && (buffer.barriers().holdsOtherNodes() || buffer.hasLeftover() || buffer.isBlocked()));
     }
 
     /** See {@link NamedTarget#waitIfBlocked}. */

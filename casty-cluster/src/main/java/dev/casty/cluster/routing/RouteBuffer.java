@@ -1,5 +1,6 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.PendingAsk;
@@ -49,7 +50,7 @@ final class RouteBuffer {
      *
      * @param deadline the time until which it may wait for a barrier
      */
-    private record Forwarded(Object element, long deadline, long bytes) {}
+    private record Forwarded(PeerLink from, Object element, long deadline, long bytes) {}
 
     RouteBuffer(ForwardingBudget budget) {
         this.budget = budget;
@@ -72,7 +73,7 @@ final class RouteBuffer {
     }
 
     /** Adds another node's message, or returns false if it exceeds the node's budget. */
-    boolean addForwarded(Object element, int payloadBytes, long deadline) {
+    boolean addForwarded(PeerLink from, Object element, int payloadBytes, long deadline) {
         // Rejecting a barrier would let later messages overtake those that wait here.
         long bytes = element instanceof Barrier ? 0 : (long) payloadBytes + OVERHEAD_BYTES;
         if (bytes > 0 ? !budget.reserve(bytes) : forwarded >= 2 * MAX_WAITING) {
@@ -80,7 +81,7 @@ final class RouteBuffer {
         }
         forwarded++;
         forwardedBytes += bytes;
-        return waiting.add(new Forwarded(element, deadline, bytes));
+        return waiting.add(new Forwarded(from, element, deadline, bytes));
     }
 
     /** Adds a message that the actor's old cell did not process. */
@@ -88,32 +89,36 @@ final class RouteBuffer {
         (isSending ? bounced : leftover).add(element);
     }
 
-    /** Lets the messages from other nodes pass those of local senders. Returns whether there were any. */
+    /** Lets messages from other nodes pass local ones, unless a barrier holds them. Returns whether there were any. */
     boolean promoteForwarded() {
         return forwarded > 0
                 && leftover.isEmpty()
-                && waiting.removeIf(pending -> pending instanceof Forwarded && leftover.add(pending));
+                && waiting.removeIf(pending ->
+                        pending instanceof Forwarded each && !barriers.holds(each.from()) && leftover.add(each));
     }
 
     // ---- removing
 
     /** Sends the leftover messages in order, and returns whether none remain. */
-    boolean sendLeftover(Predicate<Object> sender) {
-        return send(leftover, sender);
+    boolean sendLeftover(Object location, Predicate<Object> sender) {
+        return send(leftover, location, sender);
     }
 
     /** Sends the waiting messages in order, and returns whether none remain. */
-    boolean sendWaiting(Predicate<Object> sender) {
-        return send(waiting, sender);
+    boolean sendWaiting(Object location, Predicate<Object> sender) {
+        return send(waiting, location, sender);
     }
 
-    private boolean send(Deque<Object> pending, Predicate<Object> sender) {
+    private boolean send(Deque<Object> pending, Object location, Predicate<Object> sender) {
         for (var first = pending.peek(); first != null; first = pending.peek()) {
             isSending = true;
             boolean isSent = isCompletedAsk(first) || sender.test(contentOf(first));
             isSending = false;
             if (isSent) {
                 release(pending.remove());
+                if (first instanceof Forwarded each && location instanceof PeerLink to && to != each.from()) {
+                    barriers.onForwarded(each.from(), each.element());
+                }
             }
             if (!isSent || !bounced.isEmpty()) {
                 // These are older than everything that is still buffered.
@@ -204,9 +209,9 @@ final class RouteBuffer {
         return !leftover.isEmpty();
     }
 
-    /** Returns whether neither a message nor a barrier is pending. */
+    /** Returns whether there is no message or barrier to keep track of. */
     boolean isUnused() {
-        return !hasMessages() && barriers.isEmpty() && !barriers.hasBehindShardRoute();
+        return !hasMessages() && barriers.isUnused();
     }
 
     /** Returns the earliest deadline of the waiting messages from other nodes. */

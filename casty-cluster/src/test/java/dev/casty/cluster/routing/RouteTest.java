@@ -2,6 +2,7 @@ package dev.casty.cluster.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.actor.host.Barrier;
@@ -20,6 +21,7 @@ class RouteTest {
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final LinkedNode here = LinkedNode.first(agenda);
+    private final PeerLink sender = here.to(here.another());
     private final NamedTarget target = TestTargets.named("cart", here, this::locate, HANDOVER);
     private final List<Object> handled = new ArrayList<>();
     private int lookups;
@@ -74,11 +76,11 @@ class RouteTest {
     @Test
     void aCycleOfBarriersIsBrokenAtItsDeadlineAlthoughAnEarlierTimerIsRunning() {
         var place = withoutProgress();
-        target.forwardInbound("starts the timer");
+        target.forwardInbound(sender, "starts the timer", 0);
         target.found(place);
         agenda.runUntil(SECOND);
         target.invalidate(place);
-        target.forwardInbound(new Barrier(() -> handled.add("released")));
+        target.forwardInbound(sender, new Barrier(() -> handled.add("released")), 0);
 
         agenda.runUntil(HANDOVER + SECOND / 2);
         assertThat(handled).isEmpty();
@@ -106,8 +108,8 @@ class RouteTest {
         moving.deliver("local");
         handled.add("stops");
 
-        moving.forwardInbound("forwarded");
-        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        moving.forwardInbound(sender, "forwarded", 0);
+        moving.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
         moving.found(leavingAfter(10));
         agenda.runUntil(SECOND);
 
@@ -120,7 +122,7 @@ class RouteTest {
         moving.found(leavingAfter(1));
         handled.add("stops");
 
-        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        moving.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
         agenda.runUntil(SECOND);
 
         assertThat(handled).containsExactly("stops", "reached");
@@ -133,10 +135,61 @@ class RouteTest {
         var moving = sharedTargetAt(previous);
         moving.invalidate(here.to(previous));
 
-        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        moving.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
         agenda.runUntil(SECOND);
 
         assertThat(handled).isEmpty();
+    }
+
+    @Test
+    void aNodesMessagesWaitForThoseThatWereForwardedBeforeTheActorMovedBackHere() {
+        var previous = here.another();
+        var moving = afterForwarding(sender, previous);
+        var cell = leavingAfter(10);
+        moving.found(cell);
+        assertThat(moving.route().hasOlderMessages(cell)).isTrue();
+
+        moving.forwardInbound(sender, "second", 0);
+        moving.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
+        moving.forwardInbound(here.to(here.another()), "unrelated", 0);
+        moving.forwardInbound(here.to(previous), "first", 0);
+        agenda.runUntil(SECOND);
+        assertThat(handled).containsExactly("unrelated", "first");
+
+        moving.context.barriers().failed(here.to(previous));
+        agenda.runUntil(2 * SECOND);
+        assertThat(handled).containsExactly("unrelated", "first", "second", "reached");
+        assertThat(moving.route().hasOlderMessages(cell)).isFalse();
+    }
+
+    /** Such a node may have owned the actor since, and may be passing on this node's own barrier. */
+    @Test
+    void aNodeDoesNotWaitIfItsBarrierHasFollowedItsForwardedMessages() {
+        var moving = afterForwarding(sender, here.another());
+        moving.forwardInbound(sender, new Barrier(() -> {}), 0);
+        moving.found(leavingAfter(10));
+
+        moving.forwardInbound(sender, "second", 0);
+
+        assertThat(handled).containsExactly("second");
+    }
+
+    @Test
+    void thePreviousOwnerDoesNotWaitForTheBarrierThatItPassesOn() {
+        var previous = here.another();
+        var moving = afterForwarding(here.to(previous), previous);
+        moving.found(leavingAfter(10));
+
+        moving.forwardInbound(here.to(previous), "bounced", 0);
+
+        assertThat(handled).containsExactly("bounced");
+    }
+
+    /** Returns a target that has forwarded an element to its owner. That is a command, which needs no codec. */
+    private NamedTarget afterForwarding(PeerLink from, LinkedNode owner) {
+        var shared = sharedTargetAt(owner);
+        shared.forwardStop(from);
+        return shared;
     }
 
     /** Returns a target whose route leads to a node that never confirms a barrier. */
@@ -148,7 +201,7 @@ class RouteTest {
 
     @Test
     void aBarrierThatFollowsNoMessageDoesNotActivateTheActor() {
-        target.forwardInbound(new Barrier(() -> handled.add("reached")));
+        target.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
         agenda.runUntil(SECOND);
 
         assertThat(handled).containsExactly("reached");
@@ -157,8 +210,8 @@ class RouteTest {
 
     @Test
     void aBarrierWaitsForTheMessageThatItFollows() {
-        target.forwardInbound("message");
-        target.forwardInbound(new Barrier(() -> handled.add("reached")));
+        target.forwardInbound(sender, "message", 0);
+        target.forwardInbound(sender, new Barrier(() -> handled.add("reached")), 0);
         agenda.runUntil(SECOND);
         assertThat(handled).isEmpty();
 
@@ -172,11 +225,11 @@ class RouteTest {
         int half = (int) (ForwardingBudget.MAX_BYTES / 2) - 1000;
         var route = target.route();
         assertThat(List.of("first", "second", "third"))
-                .filteredOn(each -> route.passOn(each, half))
+                .filteredOn(each -> route.passOn(sender, each, half))
                 .containsExactly("first", "second");
 
         route.found(leavingAfter(10), true);
-        assertThat(route.passOn("fourth", half)).isTrue();
+        assertThat(route.passOn(sender, "fourth", half)).isTrue();
         assertThat(handled).containsExactly("first", "second", "fourth");
     }
 

@@ -89,7 +89,7 @@ class ShardRouteTest {
         var route = newRoute();
 
         route.buffer(null, "local");
-        route.passOn("forwarded", 1);
+        route.passOn(next, "forwarded", 1);
         route.found(cell, true);
         assertThat(handled).containsExactly("forwarded");
 
@@ -128,7 +128,7 @@ class ShardRouteTest {
     void oneActorsBacklogPausesItsSendersLongBeforeItUsesUpTheNodesBudget() {
         var slow = newRoute();
         var resumed = new AtomicBoolean();
-        slow.passOn("large", RouteBuffer.MAX_FORWARDED_BYTES);
+        slow.passOn(next, "large", RouteBuffer.MAX_FORWARDED_BYTES);
 
         assertThat(slow.waitIfBlocked(() -> resumed.set(true))).isTrue();
         assertThat(newRoute().waitIfBlocked(() -> {})).isFalse();
@@ -142,13 +142,13 @@ class ShardRouteTest {
     void theRoutesOfANodeShareOneBudget() {
         int half = (int) (ForwardingBudget.MAX_BYTES / 2);
         var first = newRoute();
-        first.passOn("first", half);
+        first.passOn(next, "first", half);
         assertThat(context.budget().isTight()).isTrue();
-        assertThat(newRoute().passOn("second", half)).isFalse();
+        assertThat(newRoute().passOn(next, "second", half)).isFalse();
 
         first.found(cell(), true);
 
         assertThat(context.budget().isTight()).isFalse();
-        assertThat(newRoute().passOn("third", half)).isTrue();
+        assertThat(newRoute().passOn(next, "third", half)).isTrue();
     }
 }
