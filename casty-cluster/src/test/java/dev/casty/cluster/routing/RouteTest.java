@@ -2,11 +2,14 @@ package dev.casty.cluster.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
+import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.PendingAsk;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
@@ -160,6 +163,35 @@ class RouteTest {
         agenda.runUntil(2 * SECOND);
         assertThat(handled).containsExactly("unrelated", "first", "second", "reached");
         assertThat(moving.route().hasOlderMessages(cell)).isFalse();
+    }
+
+    @Test
+    void anAskThatWaitsForForwardedMessagesFailsUnprocessedIfTheyDoNotReturnInTime() {
+        var moving = afterForwarding(sender, here.another());
+        moving.found(leavingAfter(10));
+        var failures = new ArrayList<AskException>();
+
+        moving.forwardInbound(sender, askFailingInto(failures), 0);
+        agenda.runUntil(HANDOVER - SECOND);
+        assertThat(failures).isEmpty();
+        agenda.runUntil(HANDOVER + SECOND);
+
+        assertThat(handled).isEmpty();
+        assertThat(failures).singleElement().satisfies(failure -> {
+            assertThat(failure).hasMessageContaining("earlier messages have not reached it");
+            assertThat(failure.mayHaveBeenProcessed()).isFalse();
+        });
+    }
+
+    private PendingAsk askFailingInto(List<AskException> failures) {
+        return (PendingAsk) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {PendingAsk.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "isDone" -> !failures.isEmpty();
+                    case "fail" -> failures.add(((AskFailure) arguments[0]).toException());
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
     }
 
     /** Such a node may have owned the actor since, and may be passing on this node's own barrier. */
