@@ -9,11 +9,15 @@ import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.parts.StoredRetry;
 import dev.casty.tests.guarantees.Checker;
 import dev.casty.tests.guarantees.Selection;
 import dev.casty.tests.guarantees.execution.Runner;
@@ -80,6 +84,31 @@ class RoundTripTest {
                 checkDelete(restart.states(), framing);
             }
         });
+    }
+
+    /** An evicted actor stores that backoff in its outbox, although it is neither a delivery nor a dead letter. */
+    @Test
+    void theBackoffOfAReminderNeedsNoTombstone() throws Exception {
+        var states = Map.of("/invoice", List.of(withFailingReminder()));
+        assertThat(recovered(states.get("/invoice"))).containsKey(EntryWriter.OUTBOX);
+
+        assertThat(checkDelete(states, Framing.STANDALONE)).isEmpty();
+    }
+
+    private static Entry withFailingReminder() {
+        var parts = new StateParts();
+        parts.reminders().set("bill", 900, 0, false, new StoredMessage("Bill", ".", new byte[] {0}));
+        var retry = new StoredRetry(
+                Reminders.failureKey("bill"), "/invoice", "Bill", "declined", 42, 1_000, AttemptHistory.none(0));
+        parts.outbox().storeRetries(List.of(retry));
+        var encoder = new StateEncoder(Surroundings.NONE);
+        var stored = Objects.requireNonNull(parts.snapshot(encoder));
+        return new Entry(Entry.Kind.SNAPSHOT, parts.withPrefix(encoder.encode(out -> {
+            out.packMapHeader(1 + stored.count());
+            out.packString(EntryWriter.TYPE);
+            out.packString("Invoice");
+            stored.write(out);
+        })));
     }
 
     private static Restart richestRestart(long seed) {
@@ -160,7 +189,8 @@ class RoundTripTest {
         }
     }
 
-    private void checkDelete(Map<String, List<Entry>> states, Framing framing) throws Exception {
+    /** Returns what remains of the states. */
+    private Map<String, List<Entry>> checkDelete(Map<String, List<Entry>> states, Framing framing) throws Exception {
         var journal = StoppedJournal.write(directory, framing, states);
         for (var state : states.entrySet()) {
             if (!StateParts.read(state.getValue()).isDeleted()) {
@@ -176,7 +206,9 @@ class RoundTripTest {
             assertThat(recovered(after).keySet())
                     .allMatch(key -> key.startsWith("@"))
                     .doesNotContain(EntryWriter.REMINDERS, EntryWriter.STASH);
-            for (var part : List.of(EntryWriter.OUTBOX, EntryWriter.MARKS)) {
+            boolean keepsOutbox =
+                    !after.isEmpty() || !original.outbox().sequences().isEmpty();
+            for (var part : keepsOutbox ? List.of(EntryWriter.OUTBOX, EntryWriter.MARKS) : List.of(EntryWriter.MARKS)) {
                 assertThat(recovered(after).get(part))
                         .as(part)
                         .isEqualTo(recovered(before).get(part));
@@ -189,6 +221,7 @@ class RoundTripTest {
                 assertThat(wakeMillis(after)).isLessThan(WakeTime.NEVER);
             }
         });
+        return all;
     }
 
     /** An actor may be woken earlier than before, since it then only stores its wake time again. */
