@@ -17,6 +17,8 @@ final class Invoice {
 
     record Remind() {}
 
+    record Print(PrinterRef printer) {}
+
     record IssueAndDelete() {}
 
     record Schedule() {}
@@ -47,6 +49,11 @@ final class Invoice {
     @On
     void remind(Remind order, InvoiceContext ctx) {
         ctx.deliverTo(MailerRef.of(ctx, number)).send(new Mailer.Reminder());
+    }
+
+    @On
+    void print(Print order, InvoiceContext ctx) {
+        ctx.deliverTo(order.printer()).send(new Printer.Print(number));
     }
 
     @On

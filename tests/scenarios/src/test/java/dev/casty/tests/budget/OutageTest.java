@@ -224,6 +224,22 @@ class OutageTest {
     }
 
     @Test
+    void aSenderThatIsEvictedAfterEveryAttemptReactivatesItsNamedReceiver() {
+        simulate(simulation -> {
+            var printer = simulation.memoryBudget(1).actor("printer", PrinterRef.spec());
+            InvoiceRef.of(simulation.system(), 0).ask(new Invoice.Print(printer));
+            simulation.advance(ofSeconds(10));
+
+            simulation.restart();
+            service.isDown = false;
+            simulation.advance(ofMinutes(2));
+
+            assertThat(service.served).containsExactly(0);
+            assertThat(simulation.system().inspector().stuckEffects()).isEmpty();
+        });
+    }
+
+    @Test
     void aReminderThatWasReplacedOnAnotherNodeInheritsNoBackoffWhenItsActorReturns() {
         ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
             cluster.provide(0, Service.class, service).memoryBudget(BUDGET);

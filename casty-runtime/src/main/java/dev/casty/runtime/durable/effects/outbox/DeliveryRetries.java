@@ -175,6 +175,8 @@ final class DeliveryRetries {
         if (head != null && failing != null && failing.attempts().isExhausted() && needsFence(destination, head)) {
             giveUp(destination, head, failing.lastCause(), failing.attempts());
         }
+        // An earlier activation may have found the receiver stopped, and been evicted before it could reactivate it.
+        destination.hasStopped |= failing != null && failing.attempts().misses() > 0;
         long wait = head == null ? 0 : activation.failures.waitNanos(head.entry.id());
         if (wait > 0) {
             backOff(destination, wait);
