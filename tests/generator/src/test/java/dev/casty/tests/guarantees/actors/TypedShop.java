@@ -42,6 +42,11 @@ record TypedShop(ActorSystem node) implements Shop {
     }
 
     @Override
+    public Projector sqlReport() {
+        return new SqlSalesReportProjector(new SqlSalesReport());
+    }
+
+    @Override
     public Sales sales(int account) {
         return AccountRef.of(node, account).ask(new Account.Read(), ASK_TIMEOUT);
     }

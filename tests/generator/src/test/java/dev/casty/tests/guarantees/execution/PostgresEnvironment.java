@@ -67,6 +67,10 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
         startMillis = System.currentTimeMillis();
     }
 
+    SalesTable createSalesTable() {
+        return SalesTable.InDatabase.create(database.url());
+    }
+
     /** Uses the wall clock, because reminders do. */
     long millis() {
         long start = startMillis;

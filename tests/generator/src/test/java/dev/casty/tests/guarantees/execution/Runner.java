@@ -66,12 +66,16 @@ public final class Runner {
     private final Set<Kind> kinds;
 
     private Runner(Deployment deployment, World world, Set<Kind> kinds) {
+        this(deployment, world, kinds, new SalesTable.InMemory());
+    }
+
+    private Runner(Deployment deployment, World world, Set<Kind> kinds, SalesTable report) {
         this.deployment = deployment;
         this.kinds = kinds;
         this.world = world;
         recorder = world.recorder();
         application = new Application(deployment, world);
-        shopkeeper = new Shopkeeper(deployment, world);
+        shopkeeper = new Shopkeeper(deployment, world, report);
         banker = new Banker(deployment, world);
         timeline = new Timeline(deployment, application, shopkeeper, banker, world);
         prober = new Prober(deployment, application, recorder);
@@ -144,7 +148,7 @@ public final class Runner {
                             .execute(task));
             log.recordTo(world.recorder());
             world.loader(Release.FIRST).run(() -> environment.start(world));
-            return new Runner(new Cluster(environment, world), world, kinds).run();
+            return new Runner(new Cluster(environment, world), world, kinds, environment.createSalesTable()).run();
         }
     }
 

@@ -25,6 +25,8 @@ public interface Shop {
 
     Projector report(Map<String, List<Integer>> table);
 
+    Projector sqlReport();
+
     Sales sales(int account);
 
     List<Logged> history(int account);

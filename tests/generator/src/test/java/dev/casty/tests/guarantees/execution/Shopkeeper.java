@@ -23,22 +23,21 @@ import java.util.stream.IntStream;
 
 /** Makes the trades of a program, and audits the shop at the end. */
 final class Shopkeeper {
-    private static final String REPORT = "shop.report";
-
     /** Covers a timeout that a clock jump has postponed, and the longest backoff. */
     private static final int MAX_WAIT_MINUTES = Program.CLOCK_RANGE_MINUTES + 10;
 
     private final Deployment deployment;
     private final World world;
     private final Recorder recorder;
-    private final Map<String, List<Integer>> report = new ConcurrentHashMap<>();
+    private final SalesTable report;
     private final Set<ActorSystem> reporting = new HashSet<>();
     private final Map<Integer, Action.Shop> acknowledged = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> erasures = new HashMap<>();
     private final List<String> erasedBuyers = new ArrayList<>();
     private final List<Audited> audits = new ArrayList<>();
 
-    Shopkeeper(Deployment deployment, World world) {
+    Shopkeeper(Deployment deployment, World world, SalesTable report) {
+        this.report = report;
         this.deployment = deployment;
         this.world = world;
         recorder = world.recorder();
@@ -48,7 +47,7 @@ final class Shopkeeper {
         if (action.trade() == Trade.REBUILD) {
             unlessUnavailable(() -> {
                 startReport(node);
-                node.projections().rebuild(REPORT);
+                node.projections().rebuild(reportName(node));
             });
             return;
         }
@@ -71,10 +70,13 @@ final class Shopkeeper {
 
     private void startReport(ActorSystem node) {
         if (!reporting.contains(node)) {
-            world.loader(deployment.release(node))
-                    .run(() -> node.projections().start(shop(node).report(report)));
+            world.loader(deployment.release(node)).run(() -> node.projections().start(report.projector(shop(node))));
             reporting.add(node);
         }
+    }
+
+    private String reportName(ActorSystem node) {
+        return report.projector(shop(node)).name();
     }
 
     private Shop shop(ActorSystem node) {
@@ -96,9 +98,13 @@ final class Shopkeeper {
         if (storage.hasReadModels() && (storage != Storage.MEMORY || rewound == 0)) {
             startReport(node);
             if (rewound > 0) {
-                node.projections().rebuild(REPORT); // a real table would have been restored too
+                node.projections().rebuild(reportName(node)); // a real table would have been restored too
             }
-            expect(Aspect.PROJECTION, "has caught up", true, node.projections().await(REPORT, Duration.ofMinutes(2)));
+            expect(
+                    Aspect.PROJECTION,
+                    "has caught up",
+                    true,
+                    node.projections().await(reportName(node), Duration.ofMinutes(2)));
             IntStream.range(0, Program.SHOP_KEYS).forEach(number -> auditAccount(shop(node), number));
             if (!erasedBuyers.isEmpty()) {
                 var stored = deployment.storedText();
@@ -150,11 +156,7 @@ final class Shopkeeper {
                 subject,
                 sales.all(),
                 history.stream().map(Shop.Logged::sale).toList());
-        expect(
-                Aspect.PROJECTION,
-                subject,
-                sales.all(),
-                List.copyOf(report.getOrDefault(String.valueOf(number), List.of())));
+        expect(Aspect.PROJECTION, subject, sales.all(), report.sales(number));
         // An erasure rewrites the log before its commit, so one that has failed may have taken effect there.
         boolean hasFailedErasure = erasures.getOrDefault(number, 0)
                 > acknowledged(Trade.ERASE, number).size();
