@@ -78,6 +78,12 @@ public final class EditRecorder implements Recorder {
         return hasForeignCodec;
     }
 
+    /** Whether the object is a wrapper that this recorder has created. A view of a wrapper is not one. */
+    public boolean owns(@Nullable Object collection) {
+        return collection instanceof EditLogging<?, ?> wrapper
+                && wrapper.edits().isOwnedBy(this);
+    }
+
     /** Called when all fields have been checked. */
     public void reset() {
         wrapped = null;
