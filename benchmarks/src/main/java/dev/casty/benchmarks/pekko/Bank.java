@@ -147,12 +147,17 @@ final class Bank extends PekkoScenario {
         private Behavior<ToAccount> deposit(Deposit message) {
             balance += message.amount;
             message.replyTo.tell(message.amount);
-            return Behaviors.same();
+            return unstashOne(Behaviors.same());
         }
 
         private Behavior<ToAccount> deposited(Deposited message) {
             message.teller.tell(new Transferred(message.amount));
-            return stash.unstashAll(open());
+            return unstashOne(open());
+        }
+
+        /** Unstashing all messages would stash most of them again, which the other accounts don't do either. */
+        private Behavior<ToAccount> unstashOne(Behavior<ToAccount> next) {
+            return stash.unstash(next, 1, message -> message);
         }
 
         private Behavior<ToAccount> failed(Failed message) {
