@@ -131,7 +131,7 @@ final class HeldState {
         return switch (result) {
             case Failed failed -> true;
             case Confirmed confirmed -> confirmed.entries().isEmpty();
-            // An earlier program may ask an actor only to lock it, and then read its rows with its own SQL.
+            // An earlier program may ask an actor only to lock it, and then read its stored state in another way.
             case StepResult.Replied replied ->
                 step instanceof Step.Handle
                         && !Policy.isStrict(turn.actor().actorType())

@@ -86,7 +86,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
         /**
          * Whether the transaction may wait for others, or fail with them, in more cases than its asks require. With older
-         * defaults, a block without an id is not retried, and may read its participants' rows with its own SQL.
+         * defaults, the caller of a transaction without an id may not expect to retry it.
          */
         private final boolean mayDependOnOthers = mayReject || !id.isEmpty();
 
@@ -172,14 +172,20 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
         private Attempt newAttempt() {
             boolean isRepetition = ageMillis > 0 || outcome == Outcome.IN_DOUBT;
-            // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
-            boolean followsQueued = mayDependOnOthers
-                    && transactions.holds().haveOneQueue()
-                    && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
             long retryMillis = isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0;
             // A simulation repeats its random numbers after a restart, so the time is mixed in.
             long number = waits.platform().random().nextLong() + waits.nanoTime();
-            return new Attempt(number, transactions.holds().node, id, retryMillis, followsQueued);
+            return new Attempt(number, transactions.holds().node, id, retryMillis, followsQueued());
+        }
+
+        private boolean followsQueued() {
+            // With older defaults, a block may rely on its own SQL to see what the participants have committed.
+            boolean mayUseOwnSql = !mayReject && transactions.hasSqlTables();
+            // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
+            return mayDependOnOthers
+                    && !mayUseOwnSql
+                    && transactions.holds().haveOneQueue()
+                    && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
         }
 
         private boolean retries(Ending ending, long backoffNanos) {
