@@ -19,7 +19,7 @@
     <!-- Not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The newest version. The enum Defaults in the fixtures must agree. -->
-    <tests.defaults>2</tests.defaults>
+    <tests.defaults>3</tests.defaults>
     <!-- msgpack-core warns about Unsafe unless told otherwise. -->
     <argLine>${test.jvm} -Dmsgpack.universal-buffer=true</argLine>
   </properties>

@@ -140,11 +140,13 @@ class DerivedStateTest {
         @Start
         void open(String purpose) {}
 
-        @Step(optional = true)
+        @Step(optional = true, undo = "nothing")
         void overdraw() {
             balance[0] -= 500;
             throw new InsufficientFunds(400);
         }
+
+        void nothing() {}
 
         @Await(when = "isSolvent")
         void add(Add order) {

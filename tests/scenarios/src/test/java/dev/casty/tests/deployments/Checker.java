@@ -45,7 +45,7 @@ final class Checker {
             var batch = LongStream.range(firstSeed + done, firstSeed + Math.min(count, done + ACTORS_PER_BATCH))
                     .mapToObj(Releases::of)
                     .toList();
-            for (var group : Defaults.V2.group(batch, Releases::seed).entrySet()) {
+            for (var group : Defaults.NEWEST.group(batch, Releases::seed).entrySet()) {
                 check(group.getValue(), group.getKey(), awaitsCleanup, scratch, tally);
             }
         }

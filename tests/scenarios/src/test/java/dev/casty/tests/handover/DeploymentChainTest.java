@@ -31,7 +31,7 @@ class DeploymentChainTest {
     void noReadIsStaleAndEveryPaymentArrivesOnce(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
         TestSchema.assumeInstalled();
         Seeds.once(seed -> {
-            int defaults = seed % 2 == 0 ? 2 : 3;
+            int defaults = seed % 3 == 0 ? 2 : 3;
             System.out.println(
                     "This version uses defaults " + defaults + ". After a failure, the logs stay in " + folder);
             try (var platform = new Platform(folder, defaults)) {

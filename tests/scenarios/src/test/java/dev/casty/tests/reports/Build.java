@@ -19,7 +19,7 @@ final class Build implements AutoCloseable {
     private final Map<String, ApplicationLoader> packages = new HashMap<>();
 
     Build(List<Program> programs, Path scratch) throws IOException {
-        for (var group : Defaults.V2.group(programs, Program::seed).entrySet()) {
+        for (var group : Defaults.NEWEST.group(programs, Program::seed).entrySet()) {
             compile(group.getValue(), new Project(scratch, group.getKey()));
         }
     }

@@ -25,7 +25,7 @@ abstract class Payout {
         ctx.call(PurseRef.of(ctx, "a"), new Purse.Change(-10));
     }
 
-    @Step(timeout = "1m")
+    @Step(timeout = "1m", pointOfNoReturn = true)
     void credit(PayoutContext ctx) {
         ctx.call(SlowPurseRef.of(ctx), new SlowPurse.Credit());
     }

@@ -258,15 +258,18 @@ class QueuedCommitsTest {
     }
 
     @Test
-    void withOlderDefaultsAReadIsAnsweredFromStoredState() {
+    void aReadIsRepeatedIfItRestsOnARefusedCommit() {
         var unused = queued(1, move("", 1, 2, 50));
-        var next = start("a", 2, 3, tx -> replies.add(account(2).within(tx).ask(new Account.Balance())));
-        awaitHeld(1);
+        var next = start("a", 2, 3, tx -> {
+            replies.add(account(2).within(tx).ask(new Account.Balance()));
+            return hasAsked.complete(true);
+        });
+        hasAsked.join();
 
         journal.refuseFirst();
 
         next.join();
-        assertThat(replies).containsExactly(1L);
+        assertThat(replies).containsExactly(51L, 1L);
     }
 
     @Test

@@ -87,7 +87,7 @@ final class Oracle {
 
     /** Version 3 doesn't rely on method bodies, so any attempt that wasn't refused may have had an external effect. */
     private boolean isOpaque(StepShape step) {
-        return step.has(Trait.OPAQUE) || saga.isExtracted() || Defaults.V3.orOlder(saga.seed()) == Defaults.V3;
+        return step.has(Trait.OPAQUE) || saga.isExtracted() || Defaults.forSeed(saga.seed()) == Defaults.V3;
     }
 
     private void checkAmounts() throws Violation {

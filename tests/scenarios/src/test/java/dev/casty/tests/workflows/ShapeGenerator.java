@@ -46,7 +46,7 @@ final class ShapeGenerator {
         }
         var change = change();
         if (!dice.oneIn(4)) {
-            addPointOfNoReturn(change, Defaults.V3.orOlder(seed));
+            addPointOfNoReturn(change, Defaults.forSeed(seed));
         }
         return new SagaShape(seed, List.copyOf(steps), change, dice.oneIn(3), dice.oneIn(3), dice.oneIn(2), false);
     }

@@ -32,7 +32,7 @@ final class StepGenerator {
     StepGenerator(Storage storage, long seed) {
         this.storage = storage;
         this.seed = seed;
-        defaults = Defaults.V3.orOlder(seed);
+        defaults = Defaults.forSeed(seed);
         choices = new Choices(seed, Feature.SERIAL);
         subject = choices.oneOf(NAMES);
     }

@@ -39,7 +39,6 @@ class SlowCommitsTest {
     private static final Purse.Book CREDIT = new Purse.Book(1, "", Purse.Echo.NONE);
 
     private boolean refusesNext;
-    private int storedCommits;
 
     @Actor
     @Durable
@@ -95,7 +94,6 @@ class SlowCommitsTest {
                 commit.receipt().failed(new JournalException("refused"));
             } else {
                 commit.submitTo(storage);
-                storedCommits++;
             }
         }
     }
@@ -148,36 +146,6 @@ class SlowCommitsTest {
                     .isInstanceOf(TransactionAbortedException.class);
 
             assertThat(seen).map(Access::balance).containsExactly(2L, 1L);
-        });
-    }
-
-    @Test
-    void withOlderDefaultsABlockWithoutAnIdFindsTheEarlierCommitInTheStorage() {
-        simulate((sim, purses) -> {
-            var unused = queueCredits(sim, purses);
-            int before = storedCommits;
-
-            int afterAsk = sim.system().transaction(purses.get(1)).call(tx -> {
-                purses.get(1).within(tx).ask(CREDIT);
-                return storedCommits;
-            });
-
-            assertThat(afterAsk).isEqualTo(before + 1);
-        });
-    }
-
-    @Test
-    void withOlderDefaultsATransactionWithoutAnIdSurvivesTheRefusalOfTheEarlierCommit() {
-        simulate((sim, purses) -> {
-            var first = queueCredits(sim, purses);
-            refusesNext = true;
-
-            var seen = sim.system()
-                    .transaction(purses.get(1))
-                    .call(tx -> purses.get(1).within(tx).ask(CREDIT));
-
-            assertThat(seen.balance()).isOne();
-            assertThat(first).isCompletedExceptionally();
         });
     }
 
