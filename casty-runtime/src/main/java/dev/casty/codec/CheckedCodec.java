@@ -15,14 +15,14 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
         if (!isOneValue(buffer.slice(start, buffer.writerIndex() - start))) {
             throw new CodecException(name()
                     + " must write exactly one value other than nil; to write several, start with"
-                    + " packArrayHeader(count)");
+                    + " packArrayHeader(count). It must not nest more than " + Unpacker.MAX_DEPTH + " arrays and maps");
         }
     }
 
     @Override
     public T read(Unpacker in) {
         int end = in.endOfNext();
-        T value = codec.read(in);
+        T value = in.unpackCustom(codec);
         if (in.offset() != end) {
             throw in.failure(name() + " must read exactly its own value, which ends at offset " + end);
         }
@@ -34,10 +34,10 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
     }
 
     private static boolean isOneValue(ByteBuf written) {
-        var in = new Unpacker(written);
+        var in = new Unpacker(written, Unpacker.MAX_DEPTH);
         try {
             return !in.tryNil() && in.endOfNext() == written.readableBytes();
-        } catch (CodecException e) { // the output is empty, or shorter than its header declares
+        } catch (CodecException e) { // the output is empty, too deep, or shorter than its header declares
             return false;
         }
     }

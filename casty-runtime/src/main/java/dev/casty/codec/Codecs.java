@@ -303,16 +303,14 @@ public final class Codecs {
 
     /**
      * Returns a codec for a type without fields, which is encoded as an empty map. Reading skips any entries that
-     * another version of the type has written.
+     * another version of the type has written. The map doesn't count toward the nesting limit.
      */
     public static <T> Codec<T> empty(Supplier<T> make) {
         return of((out, value) -> out.packMapHeader(0), in -> {
-            in.enter();
             for (int left = in.unpackMapHeader(); left > 0; left--) {
                 in.unpackKey();
                 in.skip();
             }
-            in.leave();
             return make.get();
         });
     }

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Reads MessagePack values from an untrusted buffer. Invalid input causes a {@link CodecException}. An unpacker is not
  * thread-safe, and must not be used again after it has thrown.
  *
- * <p>Lengths and counts are checked against the remaining bytes before any memory is allocated. Arrays and maps can be
- * nested {@value #MAX_DEPTH} levels deep by default.
+ * <p>Lengths and counts are checked against the remaining bytes before any memory is allocated. By default, a codec can
+ * {@linkplain #enter enter} {@value #MAX_DEPTH} nested arrays and maps, as it can in a {@link Packer}. A value that is
+ * skipped may be {@value #MAX_ENCODED_DEPTH} levels deep, because codecs don't enter every level that they write.
  *
  * <p>A buffer without a backing array is copied when the unpacker is created, so use one unpacker for all values in a
  * buffer. The buffer's indexes don't change; {@link #offset} returns the number of bytes consumed. Do not release or
@@ -22,11 +23,22 @@ public final class Unpacker extends BoundedInput {
     /** The default nesting limit for arrays and maps. */
     public static final int MAX_DEPTH = 32;
 
+    /**
+     * The nesting limit for bytes that are read without their codecs. It exceeds the depth of everything that Casty
+     * writes: {@link #MAX_DEPTH} entered levels, as many from an application's codec that enters none, and the few that
+     * no codec enters, which are those of a ref, a record without components, a behavior and a journal entry. For use by
+     * the runtime.
+     *
+     * @hidden
+     */
+    public static final int MAX_ENCODED_DEPTH = 2 * MAX_DEPTH + 16;
+
     /** The key of the entry that precedes a required component. */
     static final String REQUIRED = "!";
 
-    private final int maxDepth;
+    private final int maxEncodedDepth;
     private final Surroundings surroundings;
+    private int maxDepth;
     private int depth;
     private boolean hasRefs;
     private @Nullable UnaryOperator<Object> nested;
@@ -49,22 +61,23 @@ public final class Unpacker extends BoundedInput {
 
     /** Creates an unpacker for the buffer's readable bytes, with a nesting limit of {@link #MAX_DEPTH}. */
     public Unpacker(ByteBuf in) {
-        this(in, MAX_DEPTH, Surroundings.NONE);
+        this(in, Surroundings.NONE);
     }
 
     /** Like {@link #Unpacker(ByteBuf)}, with the context of an actor system, which is required to deserialize refs. */
     public Unpacker(ByteBuf in, Surroundings surroundings) {
-        this(in, MAX_DEPTH, surroundings);
+        this(in, MAX_DEPTH, MAX_ENCODED_DEPTH, surroundings);
     }
 
-    /** Creates an unpacker for the buffer's readable bytes, with a nesting limit of {@code maxDepth}. */
+    /** Creates an unpacker for the buffer's readable bytes that reads and skips at most {@code maxDepth} levels. */
     public Unpacker(ByteBuf in, int maxDepth) {
-        this(in, maxDepth, Surroundings.NONE);
+        this(in, maxDepth, maxDepth, Surroundings.NONE);
     }
 
-    private Unpacker(ByteBuf in, int maxDepth, Surroundings surroundings) {
+    private Unpacker(ByteBuf in, int maxDepth, int maxEncodedDepth, Surroundings surroundings) {
         super(in);
         this.maxDepth = maxDepth;
+        this.maxEncodedDepth = maxEncodedDepth;
         this.surroundings = surroundings;
     }
 
@@ -131,9 +144,39 @@ public final class Unpacker extends BoundedInput {
      * @throws CodecException if the nesting limit is exceeded
      */
     public void enter() {
-        if (++depth > maxDepth) {
-            throw failure("expected at most " + maxDepth + " nested arrays and maps, found more");
+        enter(maxDepth);
+    }
+
+    /** Like {@link #enter()}, for a level that the writer may not have entered. */
+    void enterEncoded() {
+        enter(maxEncodedDepth);
+    }
+
+    private void enter(int limit) {
+        if (++depth > limit) {
+            throw failure("expected at most " + limit + " nested arrays and maps, found more");
         }
+    }
+
+    /**
+     * Declares that the caller enters every array and map, because it doesn't know which of them the writer has entered,
+     * and returns this unpacker. For use by the runtime.
+     *
+     * @hidden
+     */
+    public Unpacker enteringEveryLevel() {
+        maxDepth = maxEncodedDepth;
+        return this;
+    }
+
+    /** Reads a value with an application's codec, which may enter levels that it didn't enter when it wrote them. */
+    <T> T unpackCustom(Codec<T> codec) {
+        int outerDepth = depth;
+        int outerLimit = maxDepth;
+        T value = codec.read(enteringEveryLevel());
+        depth = outerDepth;
+        maxDepth = outerLimit;
+        return value;
     }
 
     /** Decrements the nesting depth. Call it after reading the contents of an array or a map. */

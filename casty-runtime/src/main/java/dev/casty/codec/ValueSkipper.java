@@ -52,9 +52,9 @@ final class ValueSkipper {
         }
     }
 
-    /** The recursion is bounded by the nesting limit in {@link Unpacker#enter}. */
+    /** The recursion is bounded by the nesting limit in {@link Unpacker#enterEncoded}. */
     private static void skipValues(Unpacker in, int count) {
-        in.enter();
+        in.enterEncoded();
         for (int i = 0; i < count; i++) {
             skip(in);
         }

@@ -311,15 +311,15 @@ class UnpackerTest {
     }
 
     @Test
-    void skippingHasTheSameDepthLimitAsReading() {
-        var deepest = "91".repeat(32) + "00";
+    void skippingHasADepthLimit() {
+        var deepest = "91".repeat(80) + "00";
         var in = Bytes.reader(deepest);
         in.skip();
         assertThat(in.hasRemaining()).isFalse();
 
         assertThatThrownBy(() -> Bytes.reader("91" + deepest).skip())
                 .isInstanceOf(CodecException.class)
-                .hasMessage("expected at most 32 nested arrays and maps, found more, at offset 33");
+                .hasMessage("expected at most 80 nested arrays and maps, found more, at offset 81");
         assertThatThrownBy(() -> Bytes.reader("81c0".repeat(1_000_000)).skip()).isInstanceOf(CodecException.class);
     }
 }

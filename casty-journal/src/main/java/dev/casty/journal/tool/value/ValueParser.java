@@ -21,7 +21,7 @@ public final class ValueParser {
     static final String SORTED = "sorted";
 
     /** The depth of a state, plus the object around it. */
-    private static final int MAX_DEPTH = Unpacker.MAX_DEPTH + 1;
+    private static final int MAX_DEPTH = Unpacker.MAX_ENCODED_DEPTH + 1;
 
     private final ValueLexer text;
 
@@ -46,7 +46,7 @@ public final class ValueParser {
 
     private void value(ByteBuf out, int depth) {
         if (depth > MAX_DEPTH) {
-            throw text.expected("values nested at most " + Unpacker.MAX_DEPTH + " deep");
+            throw text.expected("values nested at most " + Unpacker.MAX_ENCODED_DEPTH + " deep");
         }
         if (text.accept('[')) {
             array(out, depth);

@@ -21,7 +21,7 @@ public abstract class ValueWalker<T extends @Nullable Object> {
 
     /** Creates a walker that visits no element starting at or after the offset {@code end}. */
     protected ValueWalker(Unpacker in, int end) {
-        this.in = in;
+        this.in = in.enteringEveryLevel();
         this.end = end;
     }
 
