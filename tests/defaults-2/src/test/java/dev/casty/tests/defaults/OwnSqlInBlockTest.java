@@ -50,6 +50,10 @@ class OwnSqlInBlockTest {
     void aTransactionWithAnIdWaitsUntilTheEarlierCommitIsInTheTables() throws SQLException {
         var schema = TestSchema.create();
         var seen = new CopyOnWriteArrayList<String>();
+        // An actor that starts without a state has a timer, which would also make it wait for its queued commits.
+        try (var system = schema.start()) {
+            OwnSqlHallRef.of(system, 1).ask(new Hall.Book());
+        }
         try (var system = schema.start();
                 var gate = schema.connect();
                 var statement = gate.createStatement()) {
@@ -58,7 +62,6 @@ class OwnSqlInBlockTest {
                 hall.within(tx).ask(new Hall.Book());
                 seen.addAll(schema.strings("SELECT state->>'bookings' FROM casty_state"));
             };
-            hall.ask(new Hall.Book());
             schema.execute("""
                 CREATE FUNCTION gate() RETURNS trigger LANGUAGE plpgsql
                     AS 'BEGIN PERFORM pg_advisory_xact_lock(4711); RETURN NEW; END';
