@@ -133,24 +133,29 @@ public final class Handover {
 
     /** Like {@link WriterLease#renew}, whether or not this process has the lease. */
     public WriterSession renew(DatabaseConnection connection) throws SQLException {
-        if (phase != Phase.WAITING) {
-            lease.batchesIfEvicted(connection, instances).ifPresent(batches -> {
-                batchesAtEviction = batches;
-                tenure.end();
-                enter(Phase.WAITING);
-            });
-        }
+        var session = phase == Phase.WAITING ? lease.sessionOn(connection, batchesAtEviction) : renewLease(connection);
+        // After the counter was read: a process without the setting records no takeover, but evicts this row first.
         instances.heartbeat(connection, isAsking, busy);
         holderWatch.reset();
-        if (phase == Phase.WAITING) {
-            return lease.sessionOn(connection, batchesAtEviction);
+        if (phase != Phase.WAITING) {
+            enter(Phase.HOLDING);
+            observeOthers(connection);
+            beginTenure();
         }
-        renewedAt = System.nanoTime();
-        var session = lease.renew(connection);
-        enter(Phase.HOLDING);
-        observeOthers(connection);
-        beginTenure();
         return session;
+    }
+
+    private WriterSession renewLease(DatabaseConnection connection) throws SQLException {
+        long now = System.nanoTime();
+        var reconnection = lease.renewUnlessEvicted(connection, instances);
+        if (reconnection.wasEvicted()) {
+            batchesAtEviction = reconnection.session().initialBatches();
+            tenure.end();
+            enter(Phase.WAITING);
+        } else {
+            renewedAt = now;
+        }
+        return reconnection.session();
     }
 
     /** Returns the time until {@link #tick} is due. */

@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -88,7 +87,16 @@ public final class WriterLease {
 
     private record Row(boolean isFree, boolean isOwn, long session) {}
 
-    private record Renewal(long session, long batches, long generation, boolean wasMissing) {}
+    /** What has become of the lease while this process had no connection. */
+    private sealed interface Standing {}
+
+    private record Renewal(long session, long batches, long generation, boolean wasMissing) implements Standing {}
+
+    /** The batch counter at the end of this process's tenure. */
+    private record Eviction(long batches) implements Standing {}
+
+    /** A new session, whose initial batches include none of another process. */
+    record Reconnection(WriterSession session, boolean wasEvicted) {}
 
     private WriterLease(long id, UUID holder, Duration duration, @Nullable Generations generations) {
         this.id = id;
@@ -258,22 +266,41 @@ public final class WriterLease {
     }
 
     /**
-     * Returns the batch counter at the end of this process's tenure, if another process has evicted it.
+     * Like {@link #renew}, but survives an eviction. The check and the renewal share one transaction, because an
+     * eviction between two would be missed.
      *
      * @throws LeaseLostException if commits of this process were lost
      */
-    OptionalLong batchesIfEvicted(DatabaseConnection connection, Instances instances) throws SQLException {
-        return connection.inTransaction(() -> {
+    Reconnection renewUnlessEvicted(DatabaseConnection connection, Instances instances) throws SQLException {
+        var found = connection.<Standing>inTransaction(() -> {
             var row = lock(connection);
-            if (row == null || row.isOwn() || row.session() <= session) {
-                return OptionalLong.empty();
-            }
-            long batches = instances.batchesAtTakeover(connection).orElse(counter.read(connection));
-            if (batches < confirmedBatches) {
-                throw lostCommits(connection, batches);
-            }
-            return OptionalLong.of(batches);
+            var eviction = row == null ? null : findEviction(connection, row, instances);
+            return eviction == null ? verifyAndTake(connection, row) : eviction;
         });
+        return switch (found) {
+            case Renewal renewal -> new Reconnection(adopt(connection, renewal), false);
+            case Eviction eviction -> new Reconnection(sessionOn(connection, eviction.batches()), true);
+        };
+    }
+
+    /**
+     * A row that names this process proves nothing, because the next holder may have offered the lease back. The
+     * recorded takeover tells that apart from a renewal whose response was lost, and excludes the batches of others.
+     */
+    private @Nullable Eviction findEviction(DatabaseConnection connection, Row row, Instances instances)
+            throws SQLException {
+        if (row.session() <= session) {
+            return null;
+        }
+        var atTakeover = instances.batchesAtTakeover(connection);
+        if (row.isOwn() && atTakeover.isEmpty()) {
+            return null;
+        }
+        long batches = atTakeover.isPresent() ? atTakeover.getAsLong() : counter.read(connection);
+        if (batches < confirmedBatches) {
+            throw lostCommits(connection, batches);
+        }
+        return new Eviction(batches);
     }
 
     /** Returns whether the lease is free or was offered to this process. */
@@ -283,7 +310,8 @@ public final class WriterLease {
     }
 
     /**
-     * Takes the lease if it {@link #isOffered}, and continues the batch counter of its last holder.
+     * Takes the lease if it {@link #isOffered}, and continues the batch counter of its last holder. Taking a free lease
+     * counts as a batch, because a cluster may have come and gone, and its nodes have counters of their own.
      *
      * @throws LeaseLostException if commits of this process were lost, or a cluster has started meanwhile
      */
@@ -294,14 +322,17 @@ public final class WriterLease {
                 return Optional.empty();
             }
             instances.heartbeat(connection, false, Set.of());
-            long batches = counter.read(connection);
-            if (Math.max(0, batches) < confirmedBatches) {
-                throw lostCommits(connection, batches);
-            } else if (batches == BatchCounter.MISSING) {
-                counter.reset(connection, 0);
+            long stored = counter.read(connection);
+            long batches = Math.max(0, stored);
+            if (batches < confirmedBatches) {
+                throw lostCommits(connection, stored);
             }
-            instances.recordTakeover(connection, Math.max(0, batches));
-            return Optional.of(new Renewal(take(connection, row.session()), Math.max(0, batches), 0, false));
+            instances.recordTakeover(connection, batches);
+            long next = row.isFree() ? batches + 1 : batches;
+            if (next != stored) {
+                counter.reset(connection, next);
+            }
+            return Optional.of(new Renewal(take(connection, row.session()), next, 0, false));
         });
         if (renewal.isEmpty()) {
             return false;
@@ -336,7 +367,7 @@ public final class WriterLease {
      * @throws LeaseLostException if another process has taken over, or if an exclusive writer's commits were lost
      */
     public WriterSession renew(DatabaseConnection connection) throws SQLException {
-        var renewal = connection.inTransaction(() -> verifyAndTake(connection));
+        var renewal = connection.inTransaction(() -> verifyAndTake(connection, lock(connection)));
         var renewed = adopt(connection, renewal);
         if (renewal.wasMissing()) {
             try {
@@ -348,8 +379,7 @@ public final class WriterLease {
         return renewed;
     }
 
-    private Renewal verifyAndTake(DatabaseConnection connection) throws SQLException {
-        var row = lock(connection);
+    private Renewal verifyAndTake(DatabaseConnection connection, @Nullable Row row) throws SQLException {
         if (row != null && !row.isOwn() && row.session() > session) {
             throw takenOver(connection);
         }

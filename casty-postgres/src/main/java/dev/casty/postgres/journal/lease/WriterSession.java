@@ -50,7 +50,10 @@ public final class WriterSession implements ConnectionHolder {
         return lease;
     }
 
-    /** Returns the number of batches that earlier sessions have committed. */
+    /**
+     * Returns the batch counter after the last batch that this process has committed in an earlier session. It decides
+     * the outcome of a batch in doubt, so it never includes what other processes have written since.
+     */
     public long initialBatches() {
         return initialBatches;
     }
