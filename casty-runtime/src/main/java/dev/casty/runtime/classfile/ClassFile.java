@@ -4,29 +4,40 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A minimal class file parser that reads the constant pool, the fields and the methods (JVMS 4.4 to 4.6). */
+/**
+ * A minimal class file parser that reads the constant pool, the fields and the methods (JVMS 4.4 to 4.6). Classes have
+ * internal names, such as {@code java/lang/System}.
+ */
 public final class ClassFile {
     private static final int HEADER_BYTES = 8;
 
-    /** The access flags, the class and its superclass. */
-    private static final int CLASS_BYTES = 6;
+    private static final int PRIVATE = 0x0002;
+    private static final int STATIC = 0x0008;
+    private static final int FINAL = 0x0010;
+    private static final int SYNTHETIC = 0x1000;
 
-    private final Map<Integer, String> texts = new HashMap<>();
-    private final Map<Integer, Integer> classNames = new HashMap<>();
-    private final Map<Integer, Pair> namesAndTypes = new HashMap<>();
-    private final List<Pair> methodRefs = new ArrayList<>();
+    private final ConstantPool constants;
+    private final int flags;
+    private final String name;
+    private final int superclass;
+    private final List<Integer> interfaces;
     private final List<Member> fields;
     private final List<Member> methods;
+    private final List<Bootstrap> bootstraps;
 
-    /** A method that the class refers to. Its owner has an internal name, such as {@code java/lang/System}. */
-    public record MethodRef(String owner, String name, String descriptor) {}
+    /** A field that the class refers to. The owner may have inherited it. */
+    public record FieldRef(String owner, String name, String descriptor) {}
+
+    /** A method that the class refers to. The owner may have inherited it. */
+    public record MethodRef(String owner, String name, String descriptor) {
+        public boolean isConstructor() {
+            return name.equals("<init>");
+        }
+    }
 
     /**
      * A field or method.
@@ -37,24 +48,31 @@ public final class ClassFile {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Member(int flags, String name, String descriptor, String signature, byte[] code) {
         public boolean isStatic() {
-            return (flags & 0x0008) != 0;
+            return (flags & STATIC) != 0;
         }
 
         public boolean isSynthetic() {
-            return (flags & 0x1000) != 0;
+            return (flags & SYNTHETIC) != 0;
+        }
+
+        public boolean isOverridable() {
+            return (flags & (PRIVATE | STATIC | FINAL)) == 0;
         }
     }
 
-    /** A constant that refers to two other constants. */
-    private record Pair(int first, int second) {}
+    /** The method that links a dynamic call site, and its arguments, as indexes of constants. */
+    record Bootstrap(int handle, List<Integer> arguments) {}
 
     private ClassFile(DataInputStream in) throws IOException {
         in.skipNBytes(HEADER_BYTES);
-        readConstants(in);
-        in.skipNBytes(CLASS_BYTES);
-        in.skipNBytes((long) Short.BYTES * in.readUnsignedShort()); // the interfaces
+        constants = new ConstantPool(in);
+        flags = in.readUnsignedShort();
+        name = constants.className(in.readUnsignedShort());
+        superclass = in.readUnsignedShort();
+        interfaces = readIndexes(in);
         fields = readMembers(in);
         methods = readMembers(in);
+        bootstraps = readBootstraps(in);
     }
 
     /** Returns empty if the file has an unknown format or is not available, as for a lambda or in a native image. */
@@ -75,70 +93,112 @@ public final class ClassFile {
         }
     }
 
-    private void readConstants(DataInputStream in) throws IOException {
-        int count = in.readUnsignedShort();
-        int index = 1;
-        while (index < count) {
-            int tag = in.readUnsignedByte();
-            switch (tag) {
-                case 1 -> texts.put(index, in.readUTF());
-                case 7 -> classNames.put(index, in.readUnsignedShort());
-                case 10, 11 -> methodRefs.add(new Pair(in.readUnsignedShort(), in.readUnsignedShort()));
-                case 12 -> namesAndTypes.put(index, new Pair(in.readUnsignedShort(), in.readUnsignedShort()));
-                case 8, 16, 19, 20 -> in.skipNBytes(2);
-                case 15 -> in.skipNBytes(3);
-                case 3, 4, 9, 17, 18 -> in.skipNBytes(4);
-                case 5, 6 -> in.skipNBytes(8);
-                default -> throw new IOException("unknown constant pool tag " + tag);
-            }
-            index += tag == 5 || tag == 6 ? 2 : 1; // a long or a double occupies two slots
+    private static List<Integer> readIndexes(DataInputStream in) throws IOException {
+        var indexes = new ArrayList<Integer>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            indexes.add(in.readUnsignedShort());
         }
+        return indexes;
     }
 
     private List<Member> readMembers(DataInputStream in) throws IOException {
         var members = new ArrayList<Member>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            int flags = in.readUnsignedShort();
-            var name = text(in.readUnsignedShort());
-            var descriptor = text(in.readUnsignedShort());
-            var signature = descriptor;
-            var code = new byte[0];
-            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                var attribute = text(in.readUnsignedShort());
-                int length = in.readInt();
-                switch (attribute) {
-                    case "Signature" -> signature = text(in.readUnsignedShort());
-                    case "Code" -> code = in.readNBytes(length);
-                    default -> in.skipNBytes(length);
-                }
-            }
-            members.add(new Member(flags, name, descriptor, signature, code));
+            members.add(readMember(in));
         }
         return members;
     }
 
-    private String text(int index) {
-        return Objects.requireNonNull(texts.get(index), "text");
+    private Member readMember(DataInputStream in) throws IOException {
+        int access = in.readUnsignedShort();
+        var memberName = constants.text(in.readUnsignedShort());
+        var descriptor = constants.text(in.readUnsignedShort());
+        var signature = descriptor;
+        var code = new byte[0];
+        for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+            var attribute = constants.text(in.readUnsignedShort());
+            int length = in.readInt();
+            switch (attribute) {
+                case "Signature" -> signature = constants.text(in.readUnsignedShort());
+                case "Code" -> code = in.readNBytes(length);
+                default -> in.skipNBytes(length);
+            }
+        }
+        return new Member(access, memberName, descriptor, signature, code);
+    }
+
+    private List<Bootstrap> readBootstraps(DataInputStream in) throws IOException {
+        var found = new ArrayList<Bootstrap>();
+        for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+            var attribute = constants.text(in.readUnsignedShort());
+            int length = in.readInt();
+            if (!attribute.equals("BootstrapMethods")) {
+                in.skipNBytes(length);
+                continue;
+            }
+            for (int left = in.readUnsignedShort(); left > 0; left--) {
+                found.add(new Bootstrap(in.readUnsignedShort(), readIndexes(in)));
+            }
+        }
+        return found;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public boolean isFinal() {
+        return (flags & FINAL) != 0;
+    }
+
+    /** Returns empty for {@code Object}. */
+    public Optional<String> superclass() {
+        return superclass == 0 ? Optional.empty() : Optional.of(constants.className(superclass));
+    }
+
+    public Stream<String> interfaces() {
+        return interfaces.stream().map(constants::className);
     }
 
     /** Returns the strings in the code and in the annotations, and all names and descriptors. */
     public Stream<String> texts() {
-        return texts.values().stream();
+        return constants.texts();
+    }
+
+    /** Returns the classes and array types that the code uses, and the nested, enclosing and permitted classes. */
+    public Stream<String> referencedClasses() {
+        return constants.classNames();
     }
 
     public Stream<Member> instanceFields() {
         return fields.stream().filter(each -> !each.isStatic());
     }
 
+    /** Returns the methods, including the static ones and the constructors. */
+    public Stream<Member> methods() {
+        return methods.stream();
+    }
+
     public Stream<Member> instanceMethods() {
         return methods.stream().filter(each -> !each.isStatic());
     }
 
+    public Stream<FieldRef> accessedFields() {
+        return constants.fields();
+    }
+
     public Stream<MethodRef> calledMethods() {
-        return methodRefs.stream().map(ref -> {
-            int owner = Objects.requireNonNull(classNames.get(ref.first()), "owner");
-            var method = Objects.requireNonNull(namesAndTypes.get(ref.second()), "method");
-            return new MethodRef(text(owner), text(method.first()), text(method.second()));
-        });
+        return constants.methods();
+    }
+
+    /**
+     * Decodes one of this class's methods, or returns empty if it is abstract or native.
+     *
+     * @throws IllegalArgumentException if it has an unknown or obsolete instruction
+     */
+    public Optional<MethodBody> bodyOf(Member method) {
+        return method.code().length == 0
+                ? Optional.empty()
+                : Optional.of(new BytecodeReader(constants, bootstraps, method.code()).read());
     }
 }

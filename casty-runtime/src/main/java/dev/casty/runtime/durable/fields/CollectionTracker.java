@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>Otherwise the elements are compared with a shallow copy, the {@link #baseline}.
  * </ol>
  *
- * <p>The whole collection is written the first time, when its type or its ordering changes, and when the edits
- * outnumber its elements.
+ * <p>A collection gets a wrapper only if nothing else can reach it: it is a copy that recovery has made, it is
+ * unmodifiable, or it is one of the {@link PrivateCollections}. Any other stays in the field as it is.
+ *
+ * <p>The whole collection is written the first time, when its type or its ordering changes, and when much of it has
+ * changed.
  */
 final class CollectionTracker<A> extends MutableValueTracker<A> {
 
@@ -45,7 +49,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     private static final short RETAINED_CHANGES = 256;
 
     private final EditRecorder recorder;
-    private final boolean isWrapped;
+    private final boolean isWrappable;
 
     /** The value of the field at the last commit. */
     private @Nullable Object collection;
@@ -77,7 +81,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     CollectionTracker(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
         super(type, field, encoder);
         this.recorder = recorder;
-        isWrapped = type.isWrappable(field) && type.mayHaveImmutableElements(field);
+        isWrappable = type.isWrappable(field) && type.mayHaveImmutableElements(field);
     }
 
     /** Whether the declared type guarantees that a wrapper sees every change. */
@@ -96,21 +100,48 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         return FieldContents.of(type, actor, field);
     }
 
-    /** Returns the value of the field, after wrapping it if necessary. */
-    private @Nullable Object current(A actor) {
-        if (hasValueElements()) {
-            return type.recorded(actor, field, recorder);
-        }
-        // An EnumMap is short, and its copy constructor would reject an empty wrapper.
-        var value = contents(actor).collection();
-        return isWrapped && !(value instanceof EnumMap) ? type.recorded(actor, field, recorder) : value;
+    private @Nullable Object value(A actor) {
+        return type.recorded(actor, field, FieldAccess.READ);
+    }
+
+    /** Returns the value of the field, after wrapping a collection that a handler has assigned and kept private. */
+    @Nullable
+    Object current(A actor) {
+        var value = value(actor);
+        boolean mayWrap = recorder.owns(value)
+                || value != collection
+                        && canWrap(value)
+                        && (isUnmodifiable(value) || PrivateCollections.isFromHandlerPrivate(type, field));
+        return mayWrap && isWrappable ? type.recorded(actor, field, recorder) : value;
+    }
+
+    /**
+     * Another actor's wrapper is left alone, because that actor relies on its log. An {@code EnumMap} is short, and its
+     * copy constructor would reject an empty wrapper.
+     */
+    private boolean canWrap(@Nullable Object value) {
+        return isWrappable
+                && value != null
+                && !(value instanceof TrackedCollection)
+                && (hasValueElements() || !(value instanceof EnumMap));
+    }
+
+    private static boolean isUnmodifiable(@Nullable Object value) {
+        return value != null && ElementEncoder.isImmutable(value);
+    }
+
+    /** Takes over the collection that the constructor, recovery or a rollback has left in the field. */
+    private void takeOver(A actor, BooleanSupplier isPrivate) {
+        var value = value(actor);
+        boolean mayWrap = canWrap(value) && (isUnmodifiable(value) || isPrivate.getAsBoolean());
+        moveTo(mayWrap ? type.recorded(actor, field, recorder) : value);
     }
 
     /** Returns the wrapper that has logged the edits since the last commit, or null if there is none. */
     private @Nullable TrackedCollection log() {
         // A field that is declared as a Collection may hold the set of another field.
-        boolean isOwn = isWrapped && (hasLegacyEdits || !(collection instanceof Set));
-        return isOwn && collection instanceof TrackedCollection tracked ? tracked : null;
+        boolean isOwn = isWrappable && recorder.owns(collection) && (hasLegacyEdits || !(collection instanceof Set));
+        return isOwn ? (TrackedCollection) collection : null;
     }
 
     // ---- recovery
@@ -118,6 +149,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     @Override
     void initialize(A actor, @Nullable StoredField stored) {
         refillsInPlace = type.mayBeShared(field) && InitialCollections.claim(this, actor, stored != null);
+        var constructed = value(actor);
         super.initialize(actor, stored);
         var contents = contents(actor);
         hasLegacyEdits = contents.hasLegacyEdits();
@@ -126,6 +158,11 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         isOrderedByRecovery =
                 isSortedByRecovery || initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED;
         collection = null;
+        takeOver(
+                actor,
+                () -> stored == null
+                        ? PrivateCollections.isFromConstructorPrivate(type, field)
+                        : initial != constructed);
     }
 
     /** Whether this is a hash table that is written whole, or with edits that name their keys. */
@@ -299,12 +336,14 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         if (losesOrder || !next.canFollow(before)) {
             return encodeWhole(actor);
         }
-        var change = switch (next.since(before)) {
-            case Difference.None none -> earlier;
-            case Difference.Edits edits when isEditable() && !differsFromJournal -> append(earlier, edits);
-            default -> new FieldChange(marked(encoder.encode(next::write), hasOrderMark), false);
-        };
-        SlowFieldLog.compares(this, next, log() != null);
+        var change = next.isMostlyNew(before)
+                ? whole(next.examineAndEncode())
+                : switch (next.since(before)) {
+                    case Difference.None none -> earlier;
+                    case Difference.Edits edits when isEditable() && !differsFromJournal -> append(earlier, edits);
+                    default -> whole(encoder.encode(next::write));
+                };
+        SlowFieldLog.compares(this, next, log() != null ? null : contents);
         if (change == null) {
             moveTo(contents.collection());
             adopt(next, mutations);
@@ -319,6 +358,10 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var encoded = encoder.encode(edits.writer());
         return new FieldChange(
                 earlier == null ? encoded : encoder.concat(earlier.value(), encoded), true, edits.isLegacy());
+    }
+
+    private FieldChange whole(byte[] elementsOnly) {
+        return new FieldChange(marked(elementsOnly, hasOrderMark), false);
     }
 
     private FieldChange encodeWhole(A actor) {
@@ -361,20 +404,37 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     }
 
     /**
-     * A wrapper is refilled in place, and a plain collection is copied. The handler may have moved the original into a
-     * field that looks unchanged, so it is unwrapped unless it is a collection of values that has stayed here.
+     * A collection of values that has stayed in the field is refilled in place, so that whatever refers to it stays
+     * attached. Any other is copied, because the handler may have moved it into a field that looks unchanged.
      */
     @Override
     void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
         boolean hasStayed = current(actor) == collection;
-        if (!hasStayed || !hasValueElements()) {
-            var original = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
-            type.recorded(actor, field, new FieldAssignment(original));
-        }
+        var stored = new StoredField(whole, laterEdits, signature());
         var before = baseline;
         refillsInPlace &= hasStayed;
-        super.rollBack(actor, whole, laterEdits);
+        var original = hasStayed && hasValueElements() ? refill(actor, stored) : replace(actor, stored);
+        takeOver(actor, () -> value(actor) != original);
+        startTracking(actor, stored);
         differsFromJournal |= before != null && baseline != null && !baseline.canFollow(before);
+    }
+
+    /** Returns the original. Recovery copies a plain collection but refills a wrapper, so a shared one borrows one. */
+    private @Nullable Object refill(A actor, StoredField stored) {
+        var wrapper = canWrap(collection) ? type.recorded(actor, field, recorder) : collection;
+        assign(actor, stored);
+        if (value(actor) == wrapper) {
+            type.recorded(actor, field, FieldAccess.assigning(collection));
+        }
+        return collection;
+    }
+
+    /** Returns the original, which recovery copies once it is unwrapped. */
+    private @Nullable Object replace(A actor, StoredField stored) {
+        var original = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
+        type.recorded(actor, field, FieldAccess.assigning(original));
+        assign(actor, stored);
+        return original;
     }
 
     @Override

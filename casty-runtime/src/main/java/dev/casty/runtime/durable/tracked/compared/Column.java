@@ -61,6 +61,15 @@ final class Column {
         return Arrays.equals(before, encoded(index, before));
     }
 
+    /** Whether an element is the same object as one of an earlier column, though it may have been modified. */
+    boolean isIdentical(int index, Column earlier, int earlierIndex) {
+        return objects[index] == earlier.objects[earlierIndex];
+    }
+
+    ElementEncoder encoder() {
+        return encoder;
+    }
+
     byte[] encoded(int index) {
         return encoded(index, null);
     }
@@ -86,7 +95,8 @@ final class Column {
         encodings = all;
     }
 
-    private void write(int index, Packer out) {
+    /** Writes the current value of an element. */
+    void write(int index, Packer out) {
         out.enter(); // the same nesting limit as in the whole collection
         out.packNullable(objects[index], codec);
         out.leave();

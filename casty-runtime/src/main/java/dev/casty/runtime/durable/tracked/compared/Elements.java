@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.tracked.edit.Bytes;
 import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,42 @@ public final class Elements {
                 : KeyDiff.of(baseline, this, hunks);
     }
 
+    /** Whether so much differs from a baseline that {@link #examineAndEncode} is cheaper than finding the edits. */
+    public boolean isMostlyNew(Elements baseline) {
+        return ChangeSample.isBulk(baseline, this);
+    }
+
+    /**
+     * Examines all elements in a single pass, and returns what {@link #write} would write. If any element is mutable,
+     * all of them count as mutable until the next comparison.
+     */
+    public byte[] examineAndEncode() {
+        var columns = columns().toArray(Column[]::new);
+        var offsets = new int[size() * columns.length + 1];
+        var whole = keys.encoder().encode(out -> writeCurrent(out, columns, offsets), null);
+        if (keys.encoder().wasMutable()) {
+            for (int at = 0; at < offsets.length - 1; at++) {
+                var encoding = Arrays.copyOfRange(whole, offsets[at], offsets[at + 1]);
+                columns[at % columns.length].load(at / columns.length, encoding);
+            }
+        }
+        return whole;
+    }
+
+    /** Records the offset of each key and value, and that of the end. */
+    private void writeCurrent(Packer out, Column[] columns, int[] offsets) {
+        int start = out.buffer().writerIndex();
+        writeHeader(out);
+        int written = 0;
+        for (int index = 0; index < size(); index++) {
+            for (var each : columns) {
+                offsets[written++] = out.buffer().writerIndex() - start;
+                each.write(index, out);
+            }
+        }
+        offsets[written] = out.buffer().writerIndex() - start;
+    }
+
     /** Examines all elements, and returns whether the encoded collection has the same ones, byte for byte. */
     public boolean matches(byte[] stored) {
         examine(0, size());
@@ -132,16 +169,20 @@ public final class Elements {
 
     /** Writes the whole collection, without the mark of its ordering. */
     public void write(Packer out) {
-        if (values == null) {
-            out.packArrayHeader(size());
-        } else {
-            out.packMapHeader(size());
-        }
+        writeHeader(out);
         var columns = columns();
         for (int index = 0; index < size(); index++) {
             for (var each : columns) {
                 each.writeExamined(index, out);
             }
+        }
+    }
+
+    private void writeHeader(Packer out) {
+        if (values == null) {
+            out.packArrayHeader(size());
+        } else {
+            out.packMapHeader(size());
         }
     }
 }

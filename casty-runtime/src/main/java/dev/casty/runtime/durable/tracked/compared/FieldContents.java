@@ -52,8 +52,12 @@ public final class FieldContents implements Recorder {
         return collection != null && Ordering.of(unwrapped(), kind).isSorted();
     }
 
+    public boolean hasComparator() {
+        return collection != null && Ordering.of(unwrapped(), kind).comparator() != null;
+    }
+
     /** Returns the collection without its tracking wrapper. The field must not be null. */
-    Object unwrapped() {
+    public Object unwrapped() {
         return collection instanceof TrackedCollection tracked
                 ? tracked.delegate()
                 : Objects.requireNonNull(collection, "collection");

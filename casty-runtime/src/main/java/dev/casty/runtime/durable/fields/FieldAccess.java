@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.fields;
 
 import dev.casty.codec.Codec;
 import dev.casty.spi.Recorder;
+import dev.casty.spi.StateType;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -9,33 +10,50 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Assigns a collection to the field, which a {@link StateType} only does with the result of a recorder. */
-@SuppressWarnings("unchecked") // the collection was taken from the same field
-record FieldAssignment(@Nullable Object collection) implements Recorder {
+/** Reads or assigns a collection field, which a {@link StateType} only does through a recorder. */
+final class FieldAccess implements Recorder {
+    /** Leaves the field as it is. */
+    static final FieldAccess READ = new FieldAccess(null);
+
+    private final @Nullable Object replacement;
+
+    private FieldAccess(@Nullable Object replacement) {
+        this.replacement = replacement;
+    }
+
+    static FieldAccess assigning(@Nullable Object collection) {
+        return new FieldAccess(collection);
+    }
+
+    @SuppressWarnings("unchecked") // the replacement was taken from the same field
+    private <C> @Nullable C resultFor(@Nullable C current) {
+        return this == READ ? current : (C) replacement;
+    }
+
     @Override
     public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
             @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
-        return (Map<K, V>) collection;
+        return resultFor(map);
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
-        return (List<E>) collection;
+        return resultFor(list);
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Set<E> set(@Nullable Set<E> set, Codec<E> element) {
-        return (Set<E>) collection;
+        return resultFor(set);
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Deque<E> deque(@Nullable Deque<E> deque, Codec<E> element) {
-        return (Deque<E>) collection;
+        return resultFor(deque);
     }
 
     @Override
     public <E extends @Nullable Object, C extends Collection<E>> @Nullable C collection(
             @Nullable C other, Codec<E> element) {
-        return (C) collection;
+        return resultFor(other);
     }
 }

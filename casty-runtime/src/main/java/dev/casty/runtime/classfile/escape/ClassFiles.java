@@ -1,0 +1,65 @@
+package dev.casty.runtime.classfile.escape;
+
+import dev.casty.runtime.classfile.ClassFile;
+import dev.casty.runtime.classfile.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.MethodBody;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the class files of an application and its libraries, and keeps them for the duration of one analysis. */
+final class ClassFiles {
+    private final Class<?> origin;
+    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+    private final Map<MethodRef, MethodBody> bodies = new HashMap<>();
+
+    /** The files are resources of {@code origin}. */
+    ClassFiles(Class<?> origin) {
+        this.origin = origin;
+    }
+
+    /** Returns empty for a class of the JDK, an array type and a class without a file. */
+    Optional<ClassFile> find(String name) {
+        return JdkCalls.isJdk(name) || name.startsWith("[")
+                ? Optional.empty()
+                : files.computeIfAbsent(name, this::read);
+    }
+
+    private Optional<ClassFile> read(String name) {
+        try {
+            return ClassFile.read(origin, name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns a class and its superclasses, up to the first one that {@link #find} doesn't return. */
+    Stream<ClassFile> hierarchyOf(String name) {
+        return Stream.iterate(
+                        find(name),
+                        Optional::isPresent,
+                        each -> each.flatMap(ClassFile::superclass).flatMap(this::find))
+                .map(Optional::orElseThrow);
+    }
+
+    /** Finds the method that a class declares or inherits from a superclass. */
+    Optional<Method> resolve(String owner, MethodRef called) {
+        return hierarchyOf(owner)
+                .flatMap(ClassFiles::methodsOf)
+                .filter(each -> each.matches(called))
+                .findFirst();
+    }
+
+    static Stream<Method> methodsOf(ClassFile file) {
+        return file.methods().map(each -> new Method(file, each));
+    }
+
+    /** The method must have code. */
+    MethodBody bodyOf(Method method) {
+        return bodies.computeIfAbsent(
+                method.ref(), any -> method.owner().bodyOf(method.member()).orElseThrow());
+    }
+}

@@ -1,0 +1,106 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.runtime.classfile.ClassFile;
+import dev.casty.runtime.classfile.ClassFile.FieldRef;
+import dev.casty.runtime.classfile.Instruction;
+import dev.casty.runtime.classfile.MethodBody;
+import dev.casty.runtime.classfile.escape.EscapeAnalysis;
+import dev.casty.spi.StateType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows, for each durable class, which fields get collections that nothing else can reach. Only those may be wrapped,
+ * because a change through any other reference would bypass the wrapper's log. Thread-safe.
+ */
+final class PrivateCollections {
+
+    /** Without class files, the processor's check of the constructor is all there is, and it lets the field be wrapped. */
+    private static final ClassValue<IntPredicate> FROM_CONSTRUCTOR =
+            verdicts(EscapeAnalysis::isPrivateAfterConstructor, true);
+
+    private static final ClassValue<IntPredicate> FROM_HANDLER = verdicts(EscapeAnalysis::isPrivateAfterHandler, false);
+
+    private PrivateCollections() {}
+
+    static boolean isFromConstructorPrivate(StateType<?> type, int field) {
+        return FROM_CONSTRUCTOR.get(type.getClass()).test(field);
+    }
+
+    static boolean isFromHandlerPrivate(StateType<?> type, int field) {
+        return FROM_HANDLER.get(type.getClass()).test(field);
+    }
+
+    private static ClassValue<IntPredicate> verdicts(
+            BiPredicate<EscapeAnalysis, String> isPrivate, boolean withoutClassFiles) {
+        return new ClassValue<>() {
+            @Override
+            protected IntPredicate computeValue(Class<?> stateType) {
+                try {
+                    return analyze(stateType, isPrivate).orElse(any -> withoutClassFiles);
+                } catch (RuntimeException e) {
+                    LoggerFactory.getLogger(PrivateCollections.class)
+                            .debug(
+                                    "The code behind {} can't be analyzed, so its collections are compared",
+                                    stateType,
+                                    e);
+                    return any -> false;
+                }
+            }
+        };
+    }
+
+    private static Optional<IntPredicate> analyze(Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate) {
+        var fields = collectionFields(stateType);
+        return fields.values().stream()
+                .findAny()
+                .flatMap(any -> EscapeAnalysis.of(stateType, any.owner()))
+                .map(analysis -> fields.entrySet().stream()
+                        .filter(each -> isPrivate.test(analysis, each.getValue().name()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toUnmodifiableSet()))
+                .map(numbers -> numbers::contains);
+    }
+
+    /**
+     * Returns the Java fields by their numbers. A {@link StateType} knows only their stable names, but in every release,
+     * each case of its method {@code recorded} begins by reading the field.
+     */
+    private static Map<Integer, FieldRef> collectionFields(Class<?> stateType) {
+        return ClassFile.of(stateType)
+                .flatMap(file -> file.instanceMethods()
+                        .filter(each -> each.name().equals("recorded") && !each.isSynthetic())
+                        .findAny()
+                        .flatMap(file::bodyOf))
+                .map(PrivateCollections::fieldsOfCases)
+                .orElse(Map.of());
+    }
+
+    private static Map<Integer, FieldRef> fieldsOfCases(MethodBody body) {
+        var fields = new HashMap<Integer, FieldRef>();
+        for (var instruction : body.instructions().values()) {
+            if (instruction instanceof Instruction.Switch(var cases, int otherwise)) {
+                cases.forEach((number, start) -> {
+                    if (start != otherwise) {
+                        fields.put(number, firstFieldFrom(start, body));
+                    }
+                });
+            }
+        }
+        return fields;
+    }
+
+    private static FieldRef firstFieldFrom(int start, MethodBody body) {
+        for (var each : body.instructions().tailMap(start).values()) {
+            if (each instanceof Instruction.GetField(var field, boolean isStatic) && !isStatic) {
+                return field;
+            }
+        }
+        throw new IllegalArgumentException("the case at offset " + start + " reads no field");
+    }
+}
