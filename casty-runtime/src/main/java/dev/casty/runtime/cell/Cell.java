@@ -718,6 +718,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public boolean hasWorkToProtect() {
+        return Supervisor.hasFailingEffects(this) && UnfinishedWork.isDisturbedByRestart(this);
+    }
+
+    @Override
     public boolean skipsRestart(String effectId) {
         return Supervisor.skipsRestart(this, effectId);
     }

@@ -184,6 +184,11 @@ final class Supervisor {
                 || parent.plan().supervision().children() != MultiChildStrategy.ONE_FOR_ONE;
     }
 
+    static boolean restartsWithSiblings(Cell child) {
+        var parent = child.parent();
+        return parent != null && parent.plan().supervision().children() != MultiChildStrategy.ONE_FOR_ONE;
+    }
+
     /** The restart limit applies neither to a blocked journal nor to messages that have their own retry limit. */
     private Supervision policy(ActorFailure failure) {
         var declared = cell.plan().supervision();

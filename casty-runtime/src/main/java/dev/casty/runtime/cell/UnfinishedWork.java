@@ -74,6 +74,23 @@ final class UnfinishedWork {
         return false;
     }
 
+    // ---- restarts
+
+    /**
+     * Whether a restart would end, postpone or repeat any work, even if the start hook begins it again. Watches, unstashed
+     * messages and stored effects continue as they are.
+     */
+    static boolean isDisturbedByRestart(Cell cell) {
+        var cold = cell.cold();
+        return has(cell, Work.CHILD)
+                || has(cell, Work.CALLBACK)
+                || owesReplies(cell)
+                || cold.stash != null && cold.stash.setAside().findAny().isPresent()
+                || !timerMessages(cold).isEmpty()
+                || cold.effects != null && cold.effects.hasReminderOfStartHook()
+                || Supervisor.restartsWithSiblings(cell);
+    }
+
     // ---- moves
 
     /**

@@ -112,10 +112,12 @@ public final class Turn {
             prepareIfMarked();
             begin();
         }
+        // Asked first, because the work that a failing handler starts itself is undone either way.
+        boolean protectsWork = !isHeld && input.way().isRetried() && actor.hasWorkToProtect();
         var ending = asIntended(actor.invoke(input));
         try {
             ending = isHeld ? ending : checked(input, ending);
-            end(input, ending);
+            end(input, ending, protectsWork);
         } catch (Throwable e) { // from a codec, or from a @SaveState, @LoadState or @View method
             ending = new Ending.Failed(e);
             fail(e);
@@ -147,7 +149,7 @@ public final class Turn {
         return new Ending.Refused(Refusals.mark(actor.actorType(), cause, actor.events()));
     }
 
-    private void end(Input input, Ending ending) {
+    private void end(Input input, Ending ending, boolean protectsWork) {
         switch (ending) {
             case Ending.Returned returned -> complete(input, ending);
             case Ending.Refused(var cause) -> {
@@ -159,7 +161,7 @@ public final class Turn {
                 complete(input, ending);
             }
             case Ending.Failed(var cause)
-            when isRetriedInPlace(input, cause) -> {
+            when isRetriedInPlace(input, cause, protectsWork) -> {
                 restore(cause, false);
                 commit();
             }
@@ -180,13 +182,13 @@ public final class Turn {
         }
     }
 
-    private boolean isRetriedInPlace(Input input, Throwable cause) {
+    private boolean isRetriedInPlace(Input input, Throwable cause, boolean protectsWork) {
         return cause instanceof Exception
                 && !(cause instanceof JournalException)
                 && !isInTransaction()
                 && persistence.canRestoreFields()
                 && !collected().isIrreversible
-                && (collected().failure != null || actor.skipsRestart(input.effectId()));
+                && (collected().failure != null || actor.skipsRestart(input.effectId()) && protectsWork);
     }
 
     /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */

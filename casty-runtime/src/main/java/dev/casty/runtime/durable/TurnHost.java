@@ -24,7 +24,10 @@ public interface TurnHost extends PersistentActor, SendingActor {
     /** Replaces the behavior stack, which is given bottom first. */
     void restoreBehaviors(List<Restored<?>> stack);
 
-    /** Whether supervision would keep the instance after this failure of an effect. */
+    /** Whether an effect has been failing, and a restart for its next failure would end the work of earlier turns. */
+    boolean hasWorkToProtect();
+
+    /** Whether supervision would keep an instance that {@link #hasWorkToProtect} after this failure of an effect. */
     boolean skipsRestart(String effectId);
 
     /**

@@ -157,6 +157,12 @@ public final class Stash {
         return queues().flatMap(ArrayDeque::stream).filter(each -> !discardIfCanceled(each));
     }
 
+    /** Returns the messages that have not been unstashed, oldest first, except the canceled ones. */
+    public Stream<Object> setAside() {
+        dropCanceled();
+        return Stream.of(restashed, stashed).filter(Objects::nonNull).flatMap(ArrayDeque::stream);
+    }
+
     private Stream<ArrayDeque<Object>> queues() {
         return Stream.of(unstashed, restashed, stashed).filter(Objects::nonNull);
     }

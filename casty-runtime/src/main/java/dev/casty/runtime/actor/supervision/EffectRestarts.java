@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Decides which failures of an actor's effects restart it. An effect's first failure does. Its later attempts are rolled back
- * in place, so that one bad message doesn't keep ending the actor's timers and children. A new instance may still be what
- * it needs, so a restart follows 1, 4 and 16 minutes after the previous one, and then every hour. Not thread-safe.
+ * Decides which failures of its effects restart an actor that has work to lose. An effect's first failure does. Its later
+ * attempts are rolled back in place, so that one bad message doesn't keep ending the actor's timers and children. A new
+ * instance may still be what it needs, so a restart follows after 1, 4 and 16 minutes, and then every hour. Not thread-safe.
  */
 public final class EffectRestarts {
     private static final long FIRST_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
@@ -41,11 +41,13 @@ public final class EffectRestarts {
         return !failing.containsKey(effect) && failing.size() < MAX_EFFECTS;
     }
 
-    /** Records that supervision has restarted the actor for a failure of this effect. */
+    /** Records that supervision has restarted the actor for this effect. A restart ahead of the schedule doesn't change it. */
     public void restarted(String effect, long nowNanos) {
         if (isFirstFailure(effect)) {
             intervalNanos = failing.isEmpty() ? FIRST_INTERVAL_NANOS : intervalNanos;
             failing.put(effect, nowNanos);
+        } else if (nowNanos - nextRestartNanos < 0) {
+            return;
         } else {
             intervalNanos = Math.min(intervalNanos * GROWTH, MAX_INTERVAL_NANOS);
         }

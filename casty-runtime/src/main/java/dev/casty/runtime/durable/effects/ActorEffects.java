@@ -165,6 +165,13 @@ public final class ActorEffects {
         return requests != null && requests.hasRunningStages();
     }
 
+    /** Whether a restart would postpone a reminder, because the start hook sets it again. */
+    public boolean hasReminderOfStartHook() {
+        return activation.remindersOfStartHook.stream()
+                .map(name -> activation.parts.reminders().get(name))
+                .anyMatch(each -> each != null && each.dueMillis() > activation.wallMillis());
+    }
+
     /** Whether an attempt waits in memory for a deferred reply. */
     public boolean hasWaitingAttempts() {
         return requests != null && requests.hasWaitingAttempts();

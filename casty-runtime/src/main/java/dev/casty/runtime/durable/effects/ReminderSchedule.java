@@ -1,5 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -98,6 +100,10 @@ public final class ReminderSchedule {
     private long replaceAtStart(Reminder existing, long dueMillis, long intervalMillis) {
         if (intervalMillis > 0 && intervalMillis == existing.intervalMillis()) {
             return existing.dueMillis();
+        }
+        if (dueMillis != existing.dueMillis()) {
+            activation.remindersOfStartHook = Stream.concat(activation.remindersOfStartHook.stream(), Stream.of(existing.name()))
+                    .collect(Collectors.toSet());
         }
         long now = activation.wallMillis();
         var overdue = existing.name() + OVERDUE;

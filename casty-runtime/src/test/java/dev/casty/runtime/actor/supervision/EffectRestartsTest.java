@@ -26,6 +26,14 @@ class EffectRestartsTest {
     }
 
     @Test
+    void aRestartAheadOfTheScheduleDoesNotPostponeTheNextOne() {
+        fail("a", 0);
+        restarts.restarted("a", Duration.ofSeconds(30).toNanos());
+
+        assertThat(LongStream.range(1, 22).filter(minute -> fail("a", minute))).containsExactly(1L, 5L, 21L);
+    }
+
+    @Test
     void theFirstFailureOfEachEffectRestartsTheActor() {
         assertThat(fail("a", 0)).isTrue();
         assertThat(fail("a", 0)).isFalse();

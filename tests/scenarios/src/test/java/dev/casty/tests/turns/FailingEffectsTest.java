@@ -11,6 +11,7 @@ class FailingEffectsTest {
     void laterAttemptsRollBackInPlaceBetweenRestartsAtGrowingIntervals() {
         World.run((simulation, world) -> {
             var shop = ShopRef.of(simulation.system(), "1");
+            shop.ask(new Shop.Open()); // from now on, its start hook registers a callback
             shop.ask(new Shop.Order());
 
             simulation.advance(Duration.ofSeconds(50));

@@ -66,6 +66,9 @@ public final class Activation {
      */
     public Set<String> resumedReminders = Set.of();
 
+    /** The names of the reminders whose time the start hook has moved, and would move again at each restart. */
+    public Set<String> remindersOfStartHook = Set.of();
+
     /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
     public boolean isThrottled;
 
