@@ -6,7 +6,6 @@ import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +25,8 @@ final class CrossThreadEffects {
     private volatile long step;
     /** Whether the actor has stopped or been passivated, and no longer drains the queue. */
     private volatile boolean ended;
-    /**
-     * Null unless the handler is blocked in an ask, with all earlier changes durable. Tells whether another thread has changed the
-     * fields since then.
-     */
-    private volatile @Nullable BooleanSupplier blocked;
+    /** Null unless the handler is blocked in an ask, with all earlier changes durable. */
+    private volatile @Nullable BlockedHandler blocked;
     /** The journal's last rejection. Effects submitted before its step may depend on the rejected changes. */
     private volatile @Nullable Failure<JournalException> rejection;
 
@@ -103,8 +99,12 @@ final class CrossThreadEffects {
         transactionStep = step;
     }
 
-    void setBlocked(@Nullable BooleanSupplier isChanged) {
-        blocked = isChanged;
+    void setBlocked(@Nullable BlockedHandler handler) {
+        var previous = blocked;
+        blocked = handler;
+        if (previous != null) {
+            previous.end();
+        }
     }
 
     /** Records that the journal has rejected changes, which invalidates all effects submitted so far. */
@@ -139,8 +139,8 @@ final class CrossThreadEffects {
             effect.release();
             return;
         }
-        var isChanged = followsCallback ? blocked : null;
-        var submission = new Submission(now, effect, followsCallback, isChanged != null && isChanged.getAsBoolean());
+        var handler = followsCallback ? blocked : null;
+        var submission = new Submission(now, effect, followsCallback, handler != null && handler.holdsReplies());
         var known = submitted;
         var queue = known != null ? known : createQueue();
         queue.add(submission);

@@ -4,7 +4,6 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -88,17 +87,15 @@ public final class DeferredEffects {
     /**
      * Called before the handler blocks on another actor. Waits until earlier changes are durable, and then releases the
      * messages that the handler has sent so far. Until {@link #afterBlocking}, effects from other threads are released
-     * immediately too, because the awaited reply may depend on them.
-     *
-     * @param isChanged whether a callback has changed the fields meanwhile, so that its reply has to wait nonetheless
+     * immediately too, because the awaited reply may depend on them, unless the handler {@link BlockedHandler#holdsReplies}.
      */
-    void beforeBlocking(BooleanSupplier isChanged) {
+    void beforeBlocking(BlockedHandler handler) {
         if (!isHolding()) {
             return; // called from a constructor, which has not seen the state
         }
         requireNoTransaction("wait for another actor");
         appender.awaitDurable();
-        crossThread.setBlocked(isChanged);
+        crossThread.setBlocked(handler);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
         hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);

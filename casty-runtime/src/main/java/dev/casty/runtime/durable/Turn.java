@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable;
 
+import java.util.function.Supplier;
 import dev.casty.AskException;
 import dev.casty.Behavior;
 import dev.casty.journal.JournalException;
@@ -369,8 +370,18 @@ public final class Turn {
             throw new IllegalStateException(
                     actor.path() + " must not ask another actor in a hook that sees fields which were rolled back");
         }
-        boolean mayReply = effects().isHolding() && actor.isDurable() && actor.owesRepliesFromMemory();
-        effects().beforeBlocking(mayReply ? persistence.staleInstanceGuard().watch() : () -> false);
+        effects().beforeBlocking(new BlockedHandler(changesBehindReplies()));
+    }
+
+    /** Returns the source of the uncommitted changes that a callback's reply could reveal. */
+    private Supplier<byte @Nullable []> changesBehindReplies() {
+        var state = persistence.state().tracker();
+        if (state == null || !effects().isHolding() || !actor.isDurable() || !actor.owesRepliesFromMemory()) {
+            return () -> null;
+        }
+        var instance = actor.instance();
+        var behaviors = actor.behaviors();
+        return () -> state.encodeUncommitted(instance, behaviors);
     }
 
     // ---- messages that leave before the commit; see ReadOnlyRule

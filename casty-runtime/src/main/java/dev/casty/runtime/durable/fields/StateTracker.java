@@ -171,6 +171,11 @@ public final class StateTracker<A> {
                 || state.encodeIfChanged(stack) != null;
     }
 
+    /** See {@link UncommittedChanges#encode}. */
+    public byte @Nullable [] encodeUncommitted(A actor, List<Behavior> stack) {
+        return new UncommittedChanges<>(state).encode(actor, stack);
+    }
+
     /** Whether the order of a field's elements in the journal is irrelevant. */
     public boolean isUnordered(String name) {
         int field = state.type.numberOf(name);
