@@ -57,7 +57,10 @@ public interface ActorContext<R extends ActorRef> {
     /** Returns the children that have not stopped yet, in the order in which they were spawned. */
     List<ActorRef> children();
 
-    /** Stops this actor after the current handler returns. The messages in its mailbox become dead letters. */
+    /**
+     * Stops this actor after the current handler returns. The messages in its mailbox become dead letters, unless it is a
+     * keyed actor, which starts again to handle them. Unstashed messages are treated like those in the mailbox.
+     */
     void stop();
 
     /**
@@ -71,9 +74,10 @@ public interface ActorContext<R extends ActorRef> {
      * Deletes the state of this durable actor and {@linkplain #stop() stops} it, once the current handler or hook has
      * returned normally. If the handler fails, nothing is deleted.
      *
-     * <p>The fields, behaviors and reminders are removed, and stashed messages become dead letters. Pending deliveries,
-     * including those of this handler, are still completed, and a delivery that this actor has processed never reaches
-     * a later actor of the same name. A small tombstone may stay in the journal for a while.
+     * <p>The fields, behaviors and reminders are removed, and messages that are still stashed become dead letters. The
+     * next incarnation of a keyed actor handles the {@linkplain #unstashAll unstashed} ones, and then the mailbox. Pending
+     * deliveries, including those of this handler, are still completed, and a delivery that this actor has processed never
+     * reaches a later actor of the same name. A small tombstone may stay in the journal for a while.
      *
      * <p>The handler's replies and messages are held until the deletion is durable. If the deletion can't be written,
      * the ask fails and the state remains. Later changes, including those of {@code @OnStop}, are not written. The next

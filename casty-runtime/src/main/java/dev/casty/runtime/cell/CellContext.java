@@ -168,22 +168,14 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
 
     @Override
     default void unstash() {
-        var cell = cell();
-        cell.checkOwnThread("unstash");
-        var stash = cell.stashIfAny();
-        if (stash != null) {
-            cell.atEnd(Turn.Target.OTHER, stash::unstashOne);
-        }
+        cell().checkOwnThread("unstash");
+        Unstashing.unstash(cell(), false);
     }
 
     @Override
     default void unstashAll() {
-        var cell = cell();
-        cell.checkOwnThread("unstashAll");
-        var stash = cell.stashIfAny();
-        if (stash != null) {
-            cell.atEnd(Turn.Target.OTHER, stash::unstashAll);
-        }
+        cell().checkOwnThread("unstashAll");
+        Unstashing.unstash(cell(), true);
     }
 
     // ---- replies and continuations

@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import java.util.function.Predicate;
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.journal.OpenJournal;
@@ -155,6 +156,7 @@ final class CellEffects implements EffectHost {
             reportPendingWork(cell);
             of(cell).started();
         }
+        Unstashing.restoreOrder(cell);
     }
 
     /** Ends the retries of the current activation, if it has any. */
@@ -180,11 +182,12 @@ final class CellEffects implements EffectHost {
             emitter(cell); // creates the effects, which end the stream
         }
         var parts = cell.partsIfAny();
-        if (parts != null && (parts.hasRequests() || cell.instanceIfAny() instanceof SagaActor)) {
-            of(cell); // a start or stop hook runs without the effects, which end the requests
+        if (parts != null && (parts.hasRequests() || parts.hasStash() || cell.instanceIfAny() instanceof SagaActor)) {
+            of(cell); // a start or stop hook runs without the effects, which end the requests and the stash
         }
         if (cold.effects != null) {
-            cold.effects.deleted();
+            Unstashing.requeueRequests(cell);
+            cold.effects.deleted(outlivingDeletion(cell));
         }
         if (parts != null && parts.hasMarks()) {
             parts.marks().forEachSequence(cell.environment().effects().deferredSequences::closeNow);
@@ -196,7 +199,27 @@ final class CellEffects implements EffectHost {
             return new PersistentActor.TombstoneData(false, StoredSpecs.ownIfEncodable(cell));
         }
         var children = cold.children;
-        return new PersistentActor.TombstoneData(children != null && children.havePendingWork(), null);
+        boolean needsSpec = parts != null && parts.hasStashedMessages() && !cell.isKeyed();
+        return new PersistentActor.TombstoneData(
+                children != null && children.havePendingWork(), needsSpec ? StoredSpecs.ownIfEncodable(cell) : null);
+    }
+
+    /** Selects the unstashed effects, if the runtime can create the next incarnation for them. */
+    private static Predicate<InboxItem> outlivingDeletion(Cell cell) {
+        var parts = cell.partsIfAny();
+        if (parts == null || !parts.hasStashedMessages() || !canBeginIncarnation(cell)) {
+            return any -> false;
+        }
+        var stashed = Unstashing.effectsLeftInStash(cell);
+        return item -> !stashed.contains(item);
+    }
+
+    /** Only its parent can create a child, and an erasure removes the constructor arguments. */
+    private static boolean canBeginIncarnation(Cell cell) {
+        return cell.isKeyed()
+                || cell.parent() == null
+                        && !cell.wasErased()
+                        && (cell.isClustered() || StoredSpecs.ownIfEncodable(cell) != null);
     }
 
     /** Passes the wake time of an entry that is being written to the system's waker, and notifies the effects. */

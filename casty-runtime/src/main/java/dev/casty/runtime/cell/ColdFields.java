@@ -116,6 +116,7 @@ final class ColdFields {
     ColdFields retainedWhilePassivated() {
         var retained = new ColdFields();
         retained.bounded = bounded;
+        retained.stash = stash != null && stash.hasUnstashed() ? stash : null;
         retained.passivation = passivation;
         retained.reactivation = reactivation;
         retained.isStartDelayed =

@@ -109,7 +109,7 @@ final class Dormancy {
             cell.reject(element);
         } else {
             reactivation.revive();
-            cell.ensureStash().addUnstashed(element);
+            cell.ensureStash().putBack(element);
             Lifecycle.activate(cell);
         }
     }

@@ -282,6 +282,9 @@ final class Lifecycle {
             boolean hadEffects = cell.hasCold() && cell.cold().effects != null;
             if (hadEffects) {
                 var cold = cell.cold();
+                if (cold.forwarding == null) {
+                    Unstashing.requeueRequests(cell);
+                }
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }
             if (gate != null) {

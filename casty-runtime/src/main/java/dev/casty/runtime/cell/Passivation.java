@@ -6,7 +6,6 @@ import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,8 +183,8 @@ final class Passivation {
     // ---- keyed actors
 
     /**
-     * Ends the stop of a keyed actor, whose queued messages go to its next incarnation. A clustered cell forwards them
-     * to its name, and a local cell keeps them by being passivated at the end of the turn.
+     * Ends the stop of a keyed actor, whose queued and unstashed messages go to its next incarnation. A clustered cell
+     * forwards them to its name, and a local cell keeps them by being passivated at the end of the turn.
      */
     static void stopKeyed(Cell cell) {
         if (cell.outlivesStop()) {
@@ -193,7 +192,7 @@ final class Passivation {
             cell.enter(CellState.PASSIVATING);
             return;
         }
-        rejectStash(cell);
+        Unstashing.endInstance(cell);
         if (!hasFailedOutsideHandler(cell)) {
             cell.cold().forwarding = (ForwardingAddress) cell.target();
         }
@@ -202,21 +201,13 @@ final class Passivation {
 
     private static void endIncarnation(Cell cell) {
         var cold = cell.cold();
-        rejectStash(cell);
+        Unstashing.endInstance(cell);
         if (hasFailedOutsideHandler(cell)) {
             cell.rejectAll();
         }
         DeathWatch.terminate(cell);
         if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
             Dormancy.decideAgain(cell);
-        }
-    }
-
-    private static void rejectStash(Cell cell) {
-        Lifecycle.reset(cell);
-        var stash = cell.stashIfAny();
-        while (stash != null && stash.hasUnstashed()) {
-            cell.reject(Objects.requireNonNull(stash.pollUnstashed(), "stashed"));
         }
     }
 

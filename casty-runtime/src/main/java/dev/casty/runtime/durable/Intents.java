@@ -76,6 +76,10 @@ final class Intents implements DeferredEffect {
         return hasUndo() || !deferred.isEmpty() || deletes || stops || stackReset != null;
     }
 
+    Stream<Runnable> deferredTasks() {
+        return deferred.stream().map(Action::task);
+    }
+
     /** Performs the deferred actions, in order. */
     void act() {
         var actions = deferred;

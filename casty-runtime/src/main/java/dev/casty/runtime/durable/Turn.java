@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable;
 
+import java.util.stream.Stream;
 import java.util.function.Supplier;
 import dev.casty.AskException;
 import dev.casty.Behavior;
@@ -301,6 +302,11 @@ public final class Turn {
     /** Defers an action until the turn has succeeded. It precedes the next message, so it doesn't wait for the journal. */
     public void atEnd(Target target, Runnable action) {
         intents().atEnd(target, action);
+    }
+
+    /** Returns the actions that wait for the end of the turn, in order. */
+    public Stream<Runnable> deferredActions() {
+        return collected().deferredTasks();
     }
 
     public void onRollback(Target target, Runnable undo) {

@@ -1,5 +1,6 @@
 package dev.casty.runtime.actor.behavior;
 
+import java.util.List;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -186,6 +187,14 @@ public final class Stash {
             return stashed.pollFirst();
         }
         return unstashed().pollFirst();
+    }
+
+    /** Removes and returns the unstashed messages, in order. */
+    public List<Object> takeUnstashed() {
+        moveFirst();
+        var taken = List.copyOf(unstashed());
+        unstashed().clear();
+        return taken;
     }
 
     /** Undoes {@link #pollUnstashed}. */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Decides how a cell starts that the runtime has created from stored data, rather than the application by a spawn.
  *
  * <p>Such a cell must not bring a deleted actor back. If it finds a tombstone or no state, it stays <i>dormant</i>: it
- * has no instance, does the bookkeeping for its deliveries, and ends. Only a new message starts an incarnation in it. A
- * <i>placeholder</i> is a cell without a constructor, which is dormant whatever its state is.
+ * has no instance, does the bookkeeping for its deliveries, and ends. Only a message starts an incarnation in it: a new
+ * one, or one that the deleted incarnation has unstashed. A <i>placeholder</i> is a cell without a constructor, which is dormant whatever its state is.
  *
  * <p>The application's spawn takes precedence. It adopts the cell if that runs with the same spec, and otherwise
  * replaces it. Thread-safe.
@@ -91,9 +91,13 @@ public final class Reactivation {
         if (persistence != null && spec.durable()) {
             persistence.recovery().load();
 
-            starts &= persistence.isStored() ? !persistence.isTombstone() : startsWithoutState(persistence);
+            starts &= persistence.isStored() ? startsFromState(persistence) : startsWithoutState(persistence);
         }
         return stage.compareAndSet(before, starts ? Stage.STARTED : Stage.DORMANT) && !starts;
+    }
+
+    private static boolean startsFromState(Persistence persistence) {
+        return !persistence.isTombstone() || persistence.state().parts().hasStashedMessages();
     }
 
     /** A journal remembers the sequence number of a deleted key for a while. */

@@ -1,5 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
+import java.util.function.Predicate;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
@@ -329,6 +331,11 @@ public final class ActorEffects {
         return activation.call(() -> requests().receive(attempt));
     }
 
+    /** See {@link RequestReceiver#takeBack}. */
+    public @Nullable Ask takeBack(RequestMessage unstashed) {
+        return requests().takeBack(unstashed);
+    }
+
     /** Returns whether anything is stored under the id of an attempt whose lookup has completed. */
     public boolean isKnown(RequestAttempt attempt) {
         return requests().isKnown(attempt);
@@ -461,9 +468,13 @@ public final class ActorEffects {
         }
     }
 
-    /** Called within the deleting handler's change. A dormant activation completes any remaining work. */
-    public void deleted() {
-        stashed.deleted();
+    /**
+     * Called within the deleting handler's change. A dormant activation completes any remaining work.
+     *
+     * @param isUnstashed selects the stored messages that may go to the next incarnation
+     */
+    public void deleted(Predicate<InboxItem> isUnstashed) {
+        stashed.deleted(isUnstashed);
         if (saga != null) {
             saga.deleted();
         }

@@ -333,6 +333,12 @@ final class RequestReceiver {
         return isNew != null && isNew;
     }
 
+    /** Returns the attempt of an unstashed request for another activation to receive, or null if its caller no longer waits. */
+    @Nullable
+    Ask takeBack(RequestMessage request) {
+        return !request.isExpired() && stashed.remove(request) ? request.ask : null;
+    }
+
     // ---- later replies
 
     void stageBegan(long stamp) {

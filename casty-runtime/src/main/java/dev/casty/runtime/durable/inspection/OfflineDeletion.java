@@ -58,6 +58,7 @@ public final class OfflineDeletion {
         if (parts.hasEvents()) {
             parts.events().end(nowMillis, () -> nowMillis);
         }
+        parts.stash().items().forEach(parts::removeStashed);
         parts.accept();
         parts.delete(
                 descendantHasWork && !isChild,

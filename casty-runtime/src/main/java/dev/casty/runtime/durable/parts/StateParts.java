@@ -29,6 +29,9 @@ public final class StateParts {
     private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
     private static final int EVENTS = EntryWriter.partIndex(EntryWriter.EVENTS);
 
+    /** Pins a tombstone that has unstashed messages, which earlier releases would let expire. No path looks like this. */
+    private static final String STASH_PIN = "stash";
+
     private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
 
     private @Nullable UnwrittenRows rows;
@@ -147,6 +150,19 @@ public final class StateParts {
         return all[STASH] != null;
     }
 
+    /** Other threads get an estimate. */
+    public boolean hasStashedMessages() {
+        return all[STASH] instanceof DurableStash stash && !stash.isEmpty();
+    }
+
+    /** Removes a stashed message, as part of the running handler's change. */
+    public void removeStashed(DurableStash.Item item) {
+        stash().remove(item);
+        if (!hasStashedMessages() && hasMarks()) {
+            marks().pin(STASH_PIN, false);
+        }
+    }
+
     /** Whether the state has any part other than an activation record or a tombstone. */
     public boolean hasEffects() {
         return hasReminders() || hasOutbox() || hasMarks() || hasStash() || hasRequests() || hasCalls() || hasEvents();
@@ -165,7 +181,7 @@ public final class StateParts {
         return all[OUTBOX] instanceof Outbox outbox && outbox.pending() > 0
                 || all[CALLS] instanceof CallTable calls && !calls.isEmpty()
                 || hasUnannouncedReplies()
-                || all[STASH] instanceof DurableStash stash && !stash.isEmpty();
+                || hasStashedMessages();
     }
 
     /**
@@ -235,16 +251,22 @@ public final class StateParts {
     public void beginAsTombstone() {
         var reminders = hasPendingReminder() ? null : all[REMINDERS];
         var stash = hasStash() && stash().items().isEmpty() ? all[STASH] : null;
+        all[STASH] = null;
         delete(false, null);
         all[REMINDERS] = reminders;
         all[STASH] = stash;
     }
 
-    /** Drops the parts that end with an incarnation, and turns the rest into a tombstone. */
+    /**
+     * Drops the parts that end with an incarnation, and turns the rest into a tombstone. Messages that the caller has left in
+     * the stash go to the next incarnation.
+     */
     public void delete(boolean permanently, byte @Nullable [] storedSpec) {
         all[ACTIVATION_RECORD] = null;
         all[REMINDERS] = null;
-        all[STASH] = null;
+        if (hasMarks() || hasStashedMessages()) {
+            marks().pin(STASH_PIN, hasStashedMessages());
+        }
         activationRecord().set(storedSpec);
         outbox().wakeAt(0);
         if (hasCalls()) {

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
+import org.jspecify.annotations.Nullable;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.durable.effects.context.InboxItem.Place;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
@@ -42,6 +43,11 @@ public final class Inbox {
 
     public boolean contains(Object source) {
         return items.containsKey(source);
+    }
+
+    @Nullable
+    InboxItem get(Object source) {
+        return items.get(source);
     }
 
     /** Forgets the item of a source that has ended. */

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
+import java.util.function.Predicate;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
@@ -91,22 +92,33 @@ public final class StashedEffects {
         }
     }
 
-    /**
-     * Reports the messages that end with the incarnation, as part of the deleting handler's change. An event or a
-     * compensation stays in the tombstone as a dead letter, because only an operator may give it up.
-     */
-    public void deleted() {
+    /** Removes the messages that end with the incarnation, as part of the deleting handler's change. */
+    public void deleted(Predicate<InboxItem> isUnstashed) {
         if (activation.parts.hasStash()) {
             for (var item : activation.parts.stash().items()) {
-                var reason = "it was stashed when the actor deleted its state";
-                var terms = item.message().terms();
-                if (terms != null && terms.kind().isNeverGivenUp() && !item.isReply()) {
-                    reason += ", and it is kept as the dead letter "
-                            + activation.keepDeadLetter(item.message(), reason, 0);
+                var offered = activation.inbox.get(item);
+                if (offered == null || !isUnstashed.test(offered) || !mayBeginIncarnation(item)) {
+                    giveUpAtDeletion(item);
                 }
-                activation.hold(activation.deadLetter(activation.path, decodedOrName(item), reason));
             }
         }
+    }
+
+    /** A reply belongs to the incarnation that has asked for it. */
+    private static boolean mayBeginIncarnation(Item item) {
+        var terms = item.message().terms();
+        return !item.isReply() && (terms == null || terms.kind() != DeliveryTerms.Kind.TO_EXISTING);
+    }
+
+    /** An event or a compensation stays in the tombstone as a dead letter, because only an operator may give it up. */
+    private void giveUpAtDeletion(Item item) {
+        activation.parts.stash().remove(item);
+        var reason = "it was stashed when the actor deleted its state";
+        var terms = item.message().terms();
+        if (terms != null && terms.kind().isNeverGivenUp() && !item.isReply()) {
+            reason += ", and it is kept as the dead letter " + activation.keepDeadLetter(item.message(), reason, 0);
+        }
+        activation.hold(activation.deadLetter(activation.path, decodedOrName(item), reason));
     }
 
     private Object decodedOrName(Item item) {
@@ -155,7 +167,7 @@ public final class StashedEffects {
 
         @Override
         protected void consume() {
-            activation.parts.stash().remove(item);
+            activation.parts.removeStashed(item);
         }
 
         @Override

@@ -181,7 +181,7 @@ public final class PartRepairs {
         var item = parts.hasStash() ? parts.stash().get(id) : null;
         if (item != null) {
             report(effect);
-            parts.stash().remove(item);
+            parts.removeStashed(item);
             listener.forget(effect.id());
         }
         return item != null;
