@@ -339,6 +339,8 @@ public interface ActorContext<R extends ActorRef> {
      * {@code -Acasty.defaults=2} or later, rolling a durable handler back also cancels its callbacks, except that those
      * of an ask which has already been sent may still run.
      *
+     * <p>A shutdown doesn't wait for the stage. It drops the callback, and logs that.
+     *
      * <p>If the actor has restarted in the meantime, the callback still runs, after the messages that arrived earlier.
      * It then refers to the old instance, so have it send a message to the ref rather than modify a field. In a durable
      * actor, such a callback sees the current state in the old instance's fields. If it modifies one of them, the
@@ -359,15 +361,14 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Rejects the current message from a {@code void} handler, without failing the actor. The ask fails with an
-     * {@link ActorFailedException} that has this cause, whatever its reply type is. If the message was sent with
-     * {@code send}, nothing happens. A refused delivery, reply or reminder is not retried, and is reported as a dead
-     * letter. Events and compensations are retried.
+     * {@link ActorFailedException} that has this cause, whatever its reply type is. A refused {@code send} or timer
+     * message is reported as a dead letter. So is a refused delivery, reply or reminder, which is not retried. Events and
+     * compensations are retried.
      *
-     * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped, and a message that
-     * was sent becomes a dead letter.
+     * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped.
      *
      * <p>With {@code -Acasty.defaults=2} or later, a durable actor is rolled back when the handler returns, as if it
-     * had thrown a refusal, and the dead letter is kept. Any other actor keeps the handler's changes.
+     * had thrown a refusal, and the dead letter of an effect is kept. Any other actor keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */

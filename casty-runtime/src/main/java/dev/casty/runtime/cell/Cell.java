@@ -214,6 +214,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();
             case SystemMessage.Stop stop -> Lifecycle.stop(this);
+            case SystemMessage.Shutdown shutdown -> Lifecycle.shutDown(this);
 
             case SystemMessage.Remind due -> CellEffects.remind(this);
             case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
@@ -539,7 +540,16 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public void requestStop() {
-        tellSystem(SystemMessage.Stop.INSTANCE);
+        requestStop(SystemMessage.Stop.INSTANCE);
+    }
+
+    /** Like {@link #requestStop}, for the shutdown of the system. Thread-safe. */
+    public void shutDown() {
+        requestStop(SystemMessage.Shutdown.INSTANCE);
+    }
+
+    private void requestStop(SystemMessage order) {
+        tellSystem(order);
         // Set last: a thread that sees the flag may add a successor, which must follow the Stop.
         STOP_REQUESTED.setRelease(this, true);
         environment().host().stopping(this);
@@ -704,6 +714,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public Ending invoke(Input input) {
         return HandlerInvoker.invoke(this, turn(), input);
+    }
+
+    @Override
+    public void reportRefusal(Throwable cause) {
+        Replier.reportRefusal(this, cause);
     }
 
     @Override

@@ -212,7 +212,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         var continuation = new Continuation<R, T>(cell, done, failed);
         var mark = OriginMark.isInUse() ? ReadOnlyRule.restrictionOf(cell) : null;
         continuation.mark = mark == null ? null : mark.passedOn();
-        if (cell.isReplaceable()) {
+        // Tracking slows down a plain actor's messages, and the outcome of an ask is reported even after a shutdown.
+        if (cell.isReplaceable() || !(stage instanceof FutureAsk.Reply)) {
             track(continuation, stage);
         }
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
@@ -220,7 +221,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         }
     }
 
-    /** Registers the callbacks of an actor whose instance or activation may be replaced before they run. */
+    /** Registers callbacks that a shutdown may drop, or whose instance or activation may be replaced before they run. */
     private void track(Continuation<?, ?> continuation, CompletionStage<?> stage) {
         var cell = cell();
         var cold = cell.cold();

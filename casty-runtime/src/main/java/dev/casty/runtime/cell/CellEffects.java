@@ -1,6 +1,5 @@
 package dev.casty.runtime.cell;
 
-import java.util.function.Predicate;
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.journal.OpenJournal;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a durable cell with the {@link ActorEffects} of its current activation. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ColdFields {
     // The fields that are read for every message come first, so that they share a cache line.
 
-    /** The number of outstanding {@code pipeToSelf} calls. Tracked only if the cell {@link NamedCell#isReplaceable}. */
+    /** The number of outstanding {@code pipeToSelf} calls. Those for asks count only if the cell {@link NamedCell#isReplaceable}. */
     int continuations;
     /** Whether the current element was placed in the queue's head without having been enqueued. */
     boolean borrowsHead;

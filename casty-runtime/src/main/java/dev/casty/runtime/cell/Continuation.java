@@ -26,7 +26,7 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     @Nullable
     ActorInstance creator;
 
-    /** Identifies the activation that has registered the callbacks. */
+    /** Identifies the activation that has registered the callbacks, or is null if they are not tracked. */
     @Nullable
     Object activation;
 

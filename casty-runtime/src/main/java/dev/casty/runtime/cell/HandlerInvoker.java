@@ -369,7 +369,7 @@ final class HandlerInvoker {
                     continuation.message(), "another instance has changed the actor since it called pipeToSelf");
             return;
         }
-        if (cell.isReplaceable()) {
+        if (continuation.activation != null) {
             cell.cold().continuations--;
         }
         if (continuation.isCanceled()) {

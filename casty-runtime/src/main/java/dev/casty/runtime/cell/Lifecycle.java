@@ -242,6 +242,11 @@ final class Lifecycle {
         }
     }
 
+    static void shutDown(Cell cell) {
+        UnfinishedWork.beforeShutdown(cell);
+        stop(cell);
+    }
+
     static void retire(Cell cell, ForwardingAddress forwarding) {
         if (!cell.isStopped()) {
             UnfinishedWork.beforeMove(cell, forwarding);

@@ -12,9 +12,11 @@ import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.dispatch.Completions;
 import dev.casty.saga.GetResult;
+import dev.casty.spi.SagaActor;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -45,6 +47,22 @@ final class Replier {
         if (!refusesAtEnd(cell, cause)) {
             cell.mark(Marks.ANSWERED);
             cell.input().refuseWith(cell, mark(cell, cause));
+        }
+    }
+
+    /** Implements {@link Receiver#reportRefusal}. */
+    static void reportRefusal(Cell cell, Throwable cause) {
+        var message = Objects.requireNonNull(cell.current(), "message");
+        var reason = "its handler refused it: " + Descriptions.describe(cause);
+        var event = new SystemEvent.DeadLetter(cell.path(), message, reason);
+        var events = cell.events();
+        if (isRefusal(cell, cause)) {
+            cell.publish(event);
+        } else if (cell.instanceIfAny() instanceof SagaActor) {
+            events.publishRefusedEffect(event, cell.actorClass());
+        } else {
+            events.publishDropped(
+                    event, cell.actorClass(), events.losses().reasonToLogRefusal(cell.actorClass(), reason));
         }
     }
 

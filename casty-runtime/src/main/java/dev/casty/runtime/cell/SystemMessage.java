@@ -14,6 +14,11 @@ sealed interface SystemMessage {
         static final Stop INSTANCE = new Stop();
     }
 
+    /** Stops the actor because its system is closing. */
+    record Shutdown() implements SystemMessage {
+        static final Shutdown INSTANCE = new Shutdown();
+    }
+
     /** Stops the actor and forwards its unhandled messages. */
     record Retire(ForwardingAddress forwarding) implements SystemMessage {}
 

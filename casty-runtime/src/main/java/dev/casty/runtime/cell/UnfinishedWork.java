@@ -154,6 +154,22 @@ final class UnfinishedWork {
         report(cell, cell, Transition.STOP, reason, null);
     }
 
+    static void beforeShutdown(Cell cell) {
+        reportCallbacks(cell, "the system is shutting down");
+    }
+
+    /** The dead letter of a callback needs its result, which may never arrive in this process. */
+    private static void reportCallbacks(Cell cell, String reason) {
+        var cold = cell.coldIfAny();
+        if (cold == null || cell.isStopping()) {
+            return;
+        }
+        if (cold.continuations > 0) {
+            cell.events().losses().droppedCallback(cell.actorClass(), cell.path(), reason, outlivesInstance(cell));
+        }
+        Children.list(cell).forEach(child -> child.runInTurn(() -> reportCallbacks(child, reason)));
+    }
+
     static void beforeRestart(Cell cell) {
         report(cell, cell, Transition.RESTART, "is restarting", () -> {});
     }
@@ -193,6 +209,9 @@ final class UnfinishedWork {
         // A failed actor might fail in the same way as soon as it is activated, again and again.
         Runnable reactivate = cell.is(CellState.RUNNING) ? forwarding::reactivate : null;
         report(cell, cell, Transition.MOVE, "is moving to another node or being replaced", reactivate);
+        if (cell.isRunning()) {
+            reportCallbacks(cell, "the actor is moving to another node or being replaced");
+        }
     }
 
     private static void report(

@@ -1,7 +1,5 @@
 package dev.casty.runtime.durable;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.casty.AskException;
 import dev.casty.Behavior;
 import dev.casty.journal.JournalException;
@@ -19,6 +17,8 @@ import dev.casty.runtime.actor.turn.Policy;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -157,7 +157,7 @@ final class SystemShutdown {
         }
         stopping.set(true);
         actors.removePassivated();
-        actors.all().forEach(Cell::requestStop);
+        actors.all().forEach(Cell::shutDown);
         boolean interrupted =
                 !awaitNoActors(start + limitNanos - platform.clock().nanoTime());
         if (interrupted) {

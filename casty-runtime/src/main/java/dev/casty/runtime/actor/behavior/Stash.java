@@ -1,8 +1,8 @@
 package dev.casty.runtime.actor.behavior;
 
-import java.util.List;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Logs the timers and watches that an actor loses although the actor itself lives on. Thread-safe.
+ * Logs the work and the messages that an actor loses without a failure, at most once a minute for each kind. Thread-safe.
  *
- * <p>They are identified by the classes of their actor and their message, so an actor stores nothing for this. Once a
+ * <p>Timers and watches are identified by the classes of their actor and their message, so an actor stores nothing for this. Once a
  * start hook has started one, its kind is assumed to come back whenever the hook runs again.
  */
 public final class LossLog {
@@ -23,6 +24,8 @@ public final class LossLog {
     private final Clock clock;
     private final ConcurrentMap<Kind, Usage> usages = new ConcurrentHashMap<>();
     private final ConcurrentMap<Class<?>, RateLimit> replacements = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Class<?>, RateLimit> callbacks = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Class<?>, RateLimit> refusals = new ConcurrentHashMap<>();
 
     /** The source of a message that ends with the actor's activation. */
     public enum Source {
@@ -109,8 +112,7 @@ public final class LossLog {
 
     /** Warns, at most once a minute for each class, that a rollback ends an actor's children and callbacks. */
     public void replaced(Class<?> actor, String path) {
-        var warnings = replacements.computeIfAbsent(actor, any -> new RateLimit(1, Duration.ofMinutes(1)));
-        if (warnings.take(clock.nanoTime()) >= 0) {
+        if (isDue(replacements, actor)) {
             log.warn(
                     LossLog.class,
                     SystemEventLog.oneLine(path)
@@ -120,6 +122,35 @@ public final class LossLog {
                             + " or pass it to the constructor, or refuse before changing anything. This is logged once"
                             + " a minute for each actor class");
         }
+    }
+
+    /**
+     * Logs that the callbacks of a {@code pipeToSelf} will never run.
+     *
+     * @param outlivesInstance whether the actor's state may go on waiting for them, which makes this a warning
+     */
+    public void droppedCallback(Class<?> actor, String path, String reason, boolean outlivesInstance) {
+        if (!isDue(callbacks, actor)) {
+            return;
+        }
+        var text = SystemEventLog.oneLine(path) + " drops a pending pipeToSelf callback, because " + reason
+                + ". If the result must be handled, use ctx.call or ctx.deliverTo from a durable actor, or resume the"
+                + " work in @OnStart. This is logged once a minute for each actor class";
+        if (outlivesInstance) {
+            log.warn(LossLog.class, text);
+        } else {
+            log.info(text);
+        }
+    }
+
+    /** Returns the reason for the log line of a refused {@code send}, or null if its class has had one within a minute. */
+    public @Nullable String reasonToLogRefusal(Class<?> actor, String reason) {
+        return isDue(refusals, actor) ? reason + ". This is logged once a minute for each actor class" : null;
+    }
+
+    private boolean isDue(ConcurrentMap<Class<?>, RateLimit> limits, Class<?> actor) {
+        var limit = limits.computeIfAbsent(actor, any -> new RateLimit(1, Duration.ofMinutes(1)));
+        return limit.take(clock.nanoTime()) >= 0;
     }
 
     private Usage usage(Source source, Class<?> actor, Object message) {

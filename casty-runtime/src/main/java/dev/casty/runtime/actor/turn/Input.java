@@ -3,9 +3,7 @@ package dev.casty.runtime.actor.turn;
 import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +51,7 @@ public interface Input {
 
     /** Answers with an exception, which is a {@link DeclaredRefusal} if the actor declares it. */
     default void refuseWith(Receiver actor, Throwable cause) {
-        if (cause instanceof DeclaredRefusal || actor.actorType().isRefusal(cause)) {
-            actor.deadLetter(
-                    Objects.requireNonNull(actor.current(), "message"),
-                    "its handler refused it: " + Descriptions.describe(cause));
-        }
+        actor.reportRefusal(cause);
     }
 
     /** Returns the handle for a later reply, or null if no sender waits for one. */

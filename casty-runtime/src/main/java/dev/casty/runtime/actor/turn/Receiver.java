@@ -24,6 +24,9 @@ public interface Receiver extends ActorEndpoint, EffectHolder {
     /** Releases an effect once the actor's changes so far, and those of a running handler, are durable. */
     void afterCommit(DeferredEffect effect);
 
+    /** Reports the refusal of the current message as a dead letter, because no sender waits for its outcome. */
+    void reportRefusal(Throwable cause);
+
     /** Returns the failure for the sender of the current message, whose handler has thrown. */
     default AskFailure failureFor(Throwable cause) {
         // The text is built here, because the sender's thread, which creates the exception, must not read the actor.

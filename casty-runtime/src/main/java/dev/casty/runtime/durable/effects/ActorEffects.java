@@ -1,7 +1,5 @@
 package dev.casty.runtime.durable.effects;
 
-import java.util.function.Predicate;
-import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
@@ -17,6 +15,7 @@ import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
+import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.erasure.Erasure;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.casty.runtime.durable.effects;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -14,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets and cancels a durable actor's reminders, as part of the running handler's change. */
 public final class ReminderSchedule {
@@ -102,7 +102,8 @@ public final class ReminderSchedule {
             return existing.dueMillis();
         }
         if (dueMillis != existing.dueMillis()) {
-            activation.remindersOfStartHook = Stream.concat(activation.remindersOfStartHook.stream(), Stream.of(existing.name()))
+            activation.remindersOfStartHook = Stream.concat(
+                            activation.remindersOfStartHook.stream(), Stream.of(existing.name()))
                     .collect(Collectors.toSet());
         }
         long now = activation.wallMillis();

@@ -150,11 +150,14 @@ class BlockingAskTest {
             var reply = stock.askAsync(new Await(Change.NONE));
             simulation.runUntilIdle();
             ENCODED_PRICES.set(0);
+            var beforeCommit = world.mail.thenApply(sent -> ENCODED_PRICES.get());
 
             stock.ask(new Reprice(Change.WRAPPED_MAP));
 
             assertThat(simulation.await(reply)).isEqualTo(20);
-            assertThat(ENCODED_PRICES).hasValueBetween(1, 10);
+            assertThat(beforeCommit)
+                    .as("the new price, at the ask and at the reply")
+                    .isCompletedWithValue(2);
         });
     }
 
@@ -189,7 +192,8 @@ class BlockingAskTest {
             stock.ask(new Relabel());
             simulation.crash();
 
-            assertThat(StockRef.of(simulation.system(), "1").ask(new CountLabels())).isEqualTo(ARTICLES + 1);
+            assertThat(StockRef.of(simulation.system(), "1").ask(new CountLabels()))
+                    .isEqualTo(ARTICLES + 1);
         });
     }
 }

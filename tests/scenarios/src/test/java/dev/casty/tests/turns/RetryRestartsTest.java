@@ -151,7 +151,9 @@ class RetryRestartsTest {
             failDuringOutage(simulation, activity);
 
             assertThat(world.count("post fails")).isGreaterThan(20);
-            assertThat(world.count("mailer starts")).as("first, and after 0, 1 and 5 minutes").isEqualTo(4);
+            assertThat(world.count("mailer starts"))
+                    .as("first, and after 0, 1 and 5 minutes")
+                    .isEqualTo(4);
         });
     }
 
@@ -159,7 +161,9 @@ class RetryRestartsTest {
     void anActorWhoseSiblingsRestartWithItRestartsAtGrowingIntervals() {
         World.run((simulation, world) -> {
             var supervision = Supervision.DEFAULT.children(MultiChildStrategy.ONE_FOR_ALL);
-            simulation.actor("office", PostOfficeRef.spec().supervision(supervision)).ask(new Enqueue());
+            simulation
+                    .actor("office", PostOfficeRef.spec().supervision(supervision))
+                    .ask(new Enqueue());
             simulation.advance(OUTAGE);
 
             assertThat(world.count("post fails")).isGreaterThan(20);

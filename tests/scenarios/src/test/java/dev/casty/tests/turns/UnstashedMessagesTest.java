@@ -292,13 +292,15 @@ class UnstashedMessagesTest {
     @Test
     void anActorWithoutAKeyIsCreatedAgainForAnUnstashedDelivery() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
-            var hotel = new Hotel(simulation.system(), simulation::advance, simulation.actor("suite", RoomRef.spec("suite")));
+            var hotel = new Hotel(
+                    simulation.system(), simulation::advance, simulation.actor("suite", RoomRef.spec("suite")));
             hotel.stash(Way.DELIVERY);
 
             hotel.room.ask(new Unlock(Exit.DELETE, true));
             simulation.advance(LONG);
 
-            assertThat(simulation.actor("suite", RoomRef.spec("suite")).ask(new Guests())).containsExactly("DELIVERY");
+            assertThat(simulation.actor("suite", RoomRef.spec("suite")).ask(new Guests()))
+                    .containsExactly("DELIVERY");
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.effects.context;
 
-import org.jspecify.annotations.Nullable;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.durable.effects.context.InboxItem.Place;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Offers a durable actor the messages that it owes itself: stashed deliveries, replies, the results of calls, and reminders.

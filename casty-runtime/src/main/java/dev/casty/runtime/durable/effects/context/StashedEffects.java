@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.effects.context;
 
-import java.util.function.Predicate;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
@@ -13,6 +12,7 @@ import dev.casty.telemetry.MessageInfo;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

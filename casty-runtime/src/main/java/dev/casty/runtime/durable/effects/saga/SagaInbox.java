@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.effects.saga;
 
-import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Way;
@@ -100,7 +99,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
     private boolean reject(Object message, String problem, boolean isRepetition) {
         var refusal = new IllegalStateException(methods.name() + " " + problem);
         if (isRepetition) {
-            refuse(message, refusal);
+            methods.context().refuse(refusal);
         } else {
             refuseOrKeep(message, refusal);
         }
@@ -114,20 +113,6 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
         } else {
             session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
             session.activation.turn.recordsRefusal();
-        }
-    }
-
-    /** The runtime reports the refusal of a delivery, but not that of a plain message. */
-    void refuse(Object message, Throwable cause) {
-        methods.context().refuse(cause);
-        if (way == Way.SEND) {
-            var activation = session.activation;
-            var reason = "the saga has refused it: " + Descriptions.describe(cause);
-            var event = new SystemEvent.DeadLetter(activation.path, message, reason);
-            activation
-                    .system
-                    .events()
-                    .publishRefusedEffect(event, activation.type().actorClass());
         }
     }
 

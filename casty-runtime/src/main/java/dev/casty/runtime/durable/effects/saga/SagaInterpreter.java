@@ -135,7 +135,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         var machine = driver.machine();
         var obstacle = machine.whyNotCancelable(givesUpStep);
         if (obstacle.isPresent()) {
-            return refuse(message, obstacle.get());
+            return refuse(obstacle.get());
         } else if (driver.state().phase() == Phase.RUNNING) {
             driver.interrupt(machine.cancel(SagaMethods.abbreviate(reason), givesUpStep));
         }
@@ -196,7 +196,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         }
         var obstacle = obstacleTo(decision);
         if (obstacle.isPresent()) {
-            return refuse(decision, obstacle.get());
+            return refuse(obstacle.get());
         }
         var machine = driver.machine();
         driver.interrupt(
@@ -219,8 +219,8 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 .whyNotResolvable(decision, !session.notes.refusedCalls().isEmpty());
     }
 
-    private @Nullable SagaStatus refuse(Object message, String problem) {
-        inbox.refuse(message, new IllegalStateException(methods.name() + " " + problem));
+    private @Nullable SagaStatus refuse(String problem) {
+        methods.context().refuse(new IllegalStateException(methods.name() + " " + problem));
         return null;
     }
 
