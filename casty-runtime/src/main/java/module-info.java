@@ -101,6 +101,10 @@ module dev.casty {
             dev.casty.postgres,
             dev.casty.testkit;
 
+    // Actors return these collections in place of the JDK's, and libraries such as Jackson create them by class name.
+    opens dev.casty.runtime.durable.tracked;
+    opens dev.casty.runtime.durable.tracked.watched;
+
     uses dev.casty.runtime.storage.journal.StateForm;
     uses dev.casty.spi.ActorTypes;
 }

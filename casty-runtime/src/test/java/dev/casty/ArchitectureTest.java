@@ -257,8 +257,8 @@ class ArchitectureTest {
                 .and()
                 .areNotEnums()
                 .and()
-                // These inherit it from the JDK's collections.
-                .resideOutsideOfPackage("dev.casty.runtime.durable.tracked.watched")
+                // These stand in for the JDK's collections, which applications may serialize.
+                .resideOutsideOfPackage("dev.casty.runtime.durable.tracked..")
                 .should(implement(Serializable.class))
                 .check(CLASSES);
     }

@@ -5,20 +5,19 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ListIterator;
-import java.util.RandomAccess;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The base of a tracked list and its sublists, which reports every edit to the root list. Reversed views need no
- * wrapper, because the JDK's default view calls these methods. {@link EditRecorder} wraps only random-access lists.
+ * wrapper, because the JDK's default view calls these methods.
  */
-abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>> implements List<E>, RandomAccess {
+abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>> implements List<E> {
     AbstractTrackedList(List<E> delegate) {
         super(delegate);
     }
 
-    abstract TrackedList<E> root();
+    abstract TrackedRootList<E> root();
 
     /** Returns the index in the root list at which this list starts. */
     abstract int offset();
@@ -80,7 +79,12 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
 
     @Override
     public List<E> subList(int fromIndex, int toIndex) {
-        return new TrackedSubList<>(root(), delegate.subList(fromIndex, toIndex), offset() + fromIndex);
+        return TrackedSubList.of(root(), delegate.subList(fromIndex, toIndex), offset() + fromIndex);
+    }
+
+    /** Returns the JDK's reversed view, for a subclass that overrides {@link #reversed}. */
+    final List<E> reversedList() {
+        return List.super.reversed();
     }
 
     // ---- editing one element

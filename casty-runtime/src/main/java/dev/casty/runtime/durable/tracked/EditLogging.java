@@ -24,12 +24,6 @@ interface EditLogging<D, C> extends TrackedCollection {
     /** Reads the next edit and applies it to the delegate. */
     void replayNext(EditReader in);
 
-    /** Returns this wrapper if the recorder owns it. Otherwise returns the delegate, as the log is another actor's. */
-    @SuppressWarnings("unchecked") // a wrapper implements the same interface as its delegate
-    default D viewFor(EditRecorder recorder) {
-        return edits().isOwnedBy(recorder) ? (D) this : delegate();
-    }
-
     /**
      * Runs an operation that clears the collection, and records it.
      *

@@ -92,10 +92,9 @@ public final class EditRecorder implements Recorder {
     @Override
     public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
             @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
-        var own = map instanceof TrackedMap<K, V> existing ? existing.viewFor(this) : map;
-        var wrapper = own == null || !isTrackable(own)
-                ? own
-                : wrapOnce(own, each -> new TrackedMap<>(each, key, value, this));
+        var own = withoutForeignWrapper(map);
+        var wrapper =
+                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> TrackedMap.of(each, key, value, this));
         hasForeignCodec = wrapper instanceof TrackedMap<K, V> recorded
                 && (recorded.keyCodec() != key || recorded.valueCodec() != value);
         return wrapper;
@@ -103,28 +102,28 @@ public final class EditRecorder implements Recorder {
 
     @Override
     public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
-        var own = list instanceof TrackedList<E> existing ? existing.viewFor(this) : list;
+        var own = withoutForeignWrapper(list);
         var wrapper =
                 own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedList<>(each, element, this));
-        hasForeignCodec = wrapper instanceof TrackedList<E> recorded && recorded.codec() != element;
+        hasForeignCodec = hasOtherCodec(wrapper, element);
         return wrapper;
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Set<E> set(@Nullable Set<E> set, Codec<E> element) {
-        var own = set instanceof TrackedSet<E> existing ? existing.viewFor(this) : set;
+        var own = withoutForeignWrapper(set);
         var wrapper =
-                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedSet<>(each, element, this));
-        hasForeignCodec = wrapper instanceof TrackedSet<E> recorded && recorded.codec() != element;
+                own == null || !isTrackable(own) ? own : wrapOnce(own, each -> TrackedSet.of(each, element, this));
+        hasForeignCodec = hasOtherCodec(wrapper, element);
         return wrapper;
     }
 
     @Override
     public <E extends @Nullable Object> @Nullable Deque<E> deque(@Nullable Deque<E> deque, Codec<E> element) {
-        var own = deque instanceof TrackedDeque<E> existing ? existing.viewFor(this) : deque;
+        var own = withoutForeignWrapper(deque);
         var wrapper =
                 own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedDeque<>(each, element, this));
-        hasForeignCodec = wrapper instanceof TrackedDeque<E> recorded && recorded.codec() != element;
+        hasForeignCodec = hasOtherCodec(wrapper, element);
         return wrapper;
     }
 
@@ -136,12 +135,22 @@ public final class EditRecorder implements Recorder {
         if (other instanceof Deque) {
             var deque = (Deque<E>) other;
             if (deque.getClass() == LinkedList.class) {
-                deque = wrapOnce(deque, each -> new TrackedDeque<>(each, element, this));
+                deque = wrapOnce(deque, each -> new TrackedLinkedList<>((LinkedList<E>) each, element, this));
             }
             return (C) deque(deque, element);
         }
 
         return other instanceof List ? (C) list((List<E>) other, element) : other;
+    }
+
+    /** Replaces a wrapper with its delegate if its log is not this actor's. */
+    @SuppressWarnings("unchecked") // a delegate has all the collection interfaces of its wrapper
+    private <C> @Nullable C withoutForeignWrapper(@Nullable C collection) {
+        return collection instanceof TrackedCollection wrapper && !owns(wrapper) ? (C) wrapper.delegate() : collection;
+    }
+
+    private static boolean hasOtherCodec(@Nullable Object collection, Codec<?> element) {
+        return collection instanceof TrackedElements<?, ?> wrapper && wrapper.codec() != element;
     }
 
     @SuppressWarnings("unchecked") // a wrapper has the same interface and element type as its collection

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.tracked;
 
+import dev.casty.runtime.durable.tracked.view.ForwardingCollection;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.SequencedCollection;

@@ -70,7 +70,7 @@ public final class RawEdits {
     private static void replayOnMap(Unpacker in, Codec<Bytes> raw, Packer out) {
         var codec = Codecs.linkedHashMap(raw, raw);
         var map = in.unpack(codec);
-        var tracked = new TrackedMap<>(map, raw, raw, null);
+        var tracked = (TrackedCollection) TrackedCollection.ofMap(map, raw, raw);
         while (in.hasRemaining()) {
             tracked.replay(in);
         }

@@ -36,7 +36,7 @@ final class RawElements {
             case IndexedEdit.APPEND -> elements.add(in.value(codec));
             case SetEdit.REMOVE -> removals.merge(in.value(codec), 1, Integer::sum);
             case IndexedEdit.REMOVE -> remove(in.indexes(current().size()));
-            default -> TrackedList.replay(opcode, in, current(), codec);
+            default -> TrackedRootList.replay(opcode, in, current(), codec);
         }
     }
 
@@ -44,7 +44,7 @@ final class RawElements {
         if (indexes[indexes.length - 1] == indexes.length - 1) {
             head += indexes.length;
         } else {
-            TrackedList.remove(current(), indexes);
+            TrackedRootList.remove(current(), indexes);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * A collection wrapper that logs its modifications, so that only those have to be written to the journal. It behaves
- * like its delegate, with the same order, null handling and exceptions. A change inside an element is not logged, and keys must not change,
+ * like its delegate, with the same collection interfaces, order, null handling and exceptions, and so do its views. Java
+ * serialization writes the delegate in its place. A change inside an element is not logged, and keys must not change,
  * because they are encoded later. Confined to the actor's thread.
  *
  * <p>Only calls to the wrapper's mutating methods are noticed. Direct changes to the delegate are not, nor is the
@@ -53,7 +55,7 @@ public interface TrackedCollection {
 
     /** Returns a view of a map that implements {@link TrackedCollection}. */
     static <K, V> Map<K, V> ofMap(Map<K, V> delegate, Codec<K> key, Codec<V> value) {
-        return new TrackedMap<>(delegate, key, value, null);
+        return TrackedMap.of(delegate, key, value, null);
     }
 
     /** Returns a view of a random-access list that implements {@link TrackedCollection}. */
@@ -63,11 +65,13 @@ public interface TrackedCollection {
 
     /** Returns a view of a set that implements {@link TrackedCollection}. */
     static <E> Set<E> ofSet(Set<E> delegate, Codec<E> element) {
-        return new TrackedSet<>(delegate, element, null);
+        return TrackedSet.of(delegate, element, null);
     }
 
     /** Returns a view of a deque that implements {@link TrackedCollection}. */
     static <E> Deque<E> ofDeque(Deque<E> delegate, Codec<E> element) {
-        return new TrackedDeque<>(delegate, element, null);
+        return delegate instanceof LinkedList<E> list
+                ? new TrackedLinkedList<>(list, element, null)
+                : new TrackedDeque<>(delegate, element, null);
     }
 }

@@ -6,6 +6,9 @@ import dev.casty.runtime.durable.tracked.edit.EditLog;
 import dev.casty.runtime.durable.tracked.edit.EditReader;
 import dev.casty.runtime.durable.tracked.edit.IndexPredicate;
 import dev.casty.runtime.durable.tracked.edit.IndexedEdit;
+import dev.casty.spi.Recorder;
+import java.io.Serializable;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,13 +17,20 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** A deque that records its edits by index. The JDK's default reversed view calls these methods too. */
-final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
-        implements Deque<E>, TrackedElements<E, Deque<E>> {
+@SuppressWarnings("serial") // serialized as its delegate
+class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
+        implements Deque<E>, TrackedElements<E, Deque<E>>, Serializable {
     private final EditLog<Codec<E>> edits;
 
-    TrackedDeque(Deque<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+    TrackedDeque(Deque<E> delegate, Codec<E> codec, @Nullable Recorder owner) {
         super(delegate);
         edits = new EditLog<>(codec, owner);
+    }
+
+    /** Creates a {@linkplain ForeignCopy copy} for a serialization library. */
+    TrackedDeque() {
+        this(new ArrayDeque<>(), ForeignCopy.codec(), null);
+        edits().overflow();
     }
 
     // ---- recording
@@ -53,7 +63,7 @@ final class TrackedDeque<E> extends IndexTrackedCollection<E, Deque<E>>
     }
 
     @Override
-    public EditLog<Codec<E>> edits() {
+    public final EditLog<Codec<E>> edits() {
         return edits;
     }
 

@@ -7,35 +7,71 @@ import dev.casty.runtime.durable.tracked.edit.Edit;
 import dev.casty.runtime.durable.tracked.edit.EditLog;
 import dev.casty.runtime.durable.tracked.edit.EditReader;
 import dev.casty.runtime.durable.tracked.edit.SetEdit;
+import dev.casty.runtime.durable.tracked.view.AbstractKeySet;
+import dev.casty.runtime.durable.tracked.view.KeyLog;
+import dev.casty.spi.Recorder;
+import java.io.Serializable;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Iterator;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A set that records its edits by element. */
-final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElements<E, Set<E>> {
+@SuppressWarnings("serial") // serialized as its delegate
+class TrackedSet<E> extends AbstractKeySet<E> implements TrackedElements<E, Set<E>>, KeyLog<E>, Serializable {
     private final EditLog<Codec<E>> edits;
 
-    TrackedSet(Set<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+    TrackedSet(Set<E> delegate, Codec<E> codec, @Nullable Recorder owner) {
         super(delegate);
         edits = new EditLog<>(codec, owner);
     }
 
-    private void recordRemove(E element) {
+    /** Creates a {@linkplain ForeignCopy copy} for a serialization library. */
+    TrackedSet() {
+        this(new LinkedHashSet<>(), ForeignCopy.codec(), null);
+        edits().overflow();
+    }
+
+    /** Returns a wrapper with the same interfaces as the set. */
+    static <E> Set<E> of(Set<E> set, Codec<E> codec, @Nullable Recorder owner) {
+        return switch (set) {
+            case NavigableSet<E> sorted -> new TrackedNavigableSet<>(sorted, codec, owner);
+            case SequencedSet<E> sequenced -> new TrackedSequencedSet<>(sequenced, codec, owner);
+            default -> new TrackedSet<>(set, codec, owner);
+        };
+    }
+
+    @Override
+    public final KeyLog<E> log() {
+        return this;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // an element of another class throws, as it would in the operation that follows
+    public @Nullable E storedKey(@Nullable Object element) {
+        return delegate instanceof TreeSet<E> sorted ? sorted.floor((E) element) : (E) element;
+    }
+
+    @Override
+    public void recordAdd(E element) {
+        edits.add(new SetEdit.Add<>(element), delegate.size());
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // elements may be null
+    public void recordRemove(@Nullable E element) {
         edits.add(new SetEdit.Remove<>(element), delegate.size());
     }
 
     @Override
-    public Iterator<E> iterator() {
-        return new KeyTrackingIterator<>(
-                delegate.iterator(), Function.identity(), Function.identity(), this::recordRemove);
+    public void clearAll(Runnable clearing) {
+        recordClear(delegate.size(), clearing);
     }
 
     /** Leaves the removal to the delegate, because some sets support bulk removal but not removal by iterator. */
@@ -50,42 +86,6 @@ final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElemen
         }
     }
 
-    @Override
-    public boolean add(E e) {
-        boolean added = delegate.add(e);
-        if (added) {
-            edits.add(new SetEdit.Add<>(e), delegate.size());
-        }
-        return added;
-    }
-
-    @Override
-    public boolean addAll(Collection<? extends E> c) {
-        delegate.addAll(List.of()); // throws if the set is unmodifiable
-        boolean added = false;
-        for (E each : c) {
-            added |= add(each);
-        }
-        return added;
-    }
-
-    @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // o equals an element; if its class differs, encoding the edit fails
-    public boolean remove(@Nullable Object o) {
-        // A sorted set finds 1.00 under 1.0, but the set on which the edits are replayed may not.
-        var stored = delegate instanceof TreeSet<E> sorted ? sorted.floor((E) o) : (E) o;
-        boolean removed = delegate.remove(o);
-        if (removed) {
-            recordRemove(stored);
-        }
-        return removed;
-    }
-
-    @Override
-    public void clear() {
-        recordClear(delegate.size(), delegate::clear);
-    }
-
     /** The codec preserves the element comparison of {@code BigDecimal} only if the copy is sorted too. */
     @Override
     public Consumer<Packer> copy() {
@@ -97,7 +97,7 @@ final class TrackedSet<E> extends AbstractTrackedSet<E> implements TrackedElemen
     }
 
     @Override
-    public EditLog<Codec<E>> edits() {
+    public final EditLog<Codec<E>> edits() {
         return edits;
     }
 

@@ -278,7 +278,7 @@ final class Calls {
     }
 
     /** Makes several calls in a row. */
-    private static <T> Object walk(Operations<T> operations, T target, RandomArguments in) {
+    static <T> Object walk(Operations<T> operations, T target, RandomArguments in) {
         var results = new ArrayList<Object>();
         for (int left = in.random.nextInt(12); left > 0; left--) {
             String call = in.chance(2) && target instanceof Iterator ? "next()" : operations.chosen(in);
@@ -288,7 +288,7 @@ final class Calls {
     }
 
     /** Stops after an interrupted operation, because a view's behavior is then undefined. */
-    private static <T> Object several(Operations<T> operations, T target, RandomArguments in) {
+    static <T> Object several(Operations<T> operations, T target, RandomArguments in) {
         var results = new ArrayList<Object>();
         for (int left = in.random.nextInt(3); left >= 0 && Collections.disjoint(results, UNFINISHED); left--) {
             results.add(result(() -> operations.callAny(target, in)));
@@ -346,11 +346,11 @@ final class Calls {
         return value(in.random);
     }
 
-    private static Object value(java.util.Random random) {
+    static Object value(java.util.Random random) {
         return RandomArguments.interned(RandomArguments.value(random));
     }
 
-    private static Object entry(java.util.Random random) {
+    static Object entry(java.util.Random random) {
         return new SimpleEntry<>(RandomArguments.number(random), value(random));
     }
 

@@ -49,8 +49,9 @@ record CollectionKind<T>(
 
     static final List<CollectionKind<?>> ALL = Stream.<CollectionKind<?>>of(
                     map("HashMap", new HashMap<>(CAPACITY), UnaryOperator.identity()),
-                    map("LinkedHashMap", new LinkedHashMap<>(), UnaryOperator.identity()),
-                    map("TreeMap", new TreeMap<>(), UnaryOperator.identity()),
+                    map("LinkedHashMap", new LinkedHashMap<>(), UnaryOperator.identity())
+                            .calledBy(OrderedCalls.SEQUENCED_MAP),
+                    map("TreeMap", new TreeMap<>(), UnaryOperator.identity()).calledBy(OrderedCalls.NAVIGABLE_MAP),
                     map("reversed TreeMap", new TreeMap<>(Collections.reverseOrder()), UnaryOperator.identity()),
                     map("ConcurrentHashMap", new ConcurrentHashMap<>(CAPACITY), UnaryOperator.identity()),
                     map("ConcurrentSkipListMap", new ConcurrentSkipListMap<>(), UnaryOperator.identity()),
@@ -70,14 +71,15 @@ record CollectionKind<T>(
                                     .toList()),
                     list("unmodifiable list", elements -> Collections.unmodifiableList(new ArrayList<>(elements))),
                     set("HashSet", elements -> filled(new HashSet<>(CAPACITY), elements)),
-                    set("LinkedHashSet", LinkedHashSet::new),
-                    set("TreeSet", elements -> filled(new TreeSet<>(), elements)),
+                    set("LinkedHashSet", LinkedHashSet::new).calledBy(OrderedCalls.SEQUENCED_SET),
+                    set("TreeSet", elements -> filled(new TreeSet<>(), elements))
+                            .calledBy(OrderedCalls.NAVIGABLE_SET),
                     set("concurrent set", elements -> filled(ConcurrentHashMap.newKeySet(CAPACITY), elements)),
                     set("CopyOnWriteArraySet", CopyOnWriteArraySet::new),
                     set("Set.of", elements -> Set.copyOf(filled(new TreeSet<>(), elements))),
                     set("unmodifiable set", elements -> Collections.unmodifiableSet(new HashSet<>(elements))),
                     deque("ArrayDeque", elements -> filled(new ArrayDeque<>(), elements)),
-                    linkedDeque(),
+                    deque("LinkedList as a deque", LinkedList::new).calledBy(OrderedCalls.LINKED_LIST),
                     deque("ConcurrentLinkedDeque", elements -> filled(new ConcurrentLinkedDeque<>(), elements)),
                     deque("bounded deque", elements -> filled(new LinkedBlockingDeque<>(9), elements)))
             .toList();
@@ -137,18 +139,13 @@ record CollectionKind<T>(
                 name, Calls.DEQUE, create, deque -> TrackedCollection.ofDeque(deque, NUMBER), deque -> deque);
     }
 
-    /** {@code LinkedList} has its own reversed view, which behaves differently from the default one. */
-    private static CollectionKind<Deque<Object>> linkedDeque() {
-        var operations = new Operations<Deque<Object>>(Deque.class)
-                .with(Calls.DEQUE)
-                .without("reversed()")
-                .read("reversed()", (deque, in) -> new ArrayList<>(deque.reversed()));
-        return new CollectionKind<>(
-                "LinkedList as a deque",
-                operations,
-                LinkedList::new,
-                deque -> TrackedCollection.ofDeque(deque, NUMBER),
-                deque -> deque);
+    /** Calls the collection through further interfaces. */
+    private CollectionKind<T> calledBy(Operations<?> all) {
+        return new CollectionKind<>(name, Calls.cast(all), create, record, contents);
+    }
+
+    boolean isMap() {
+        return create.apply(List.of()) instanceof Map;
     }
 
     @Override

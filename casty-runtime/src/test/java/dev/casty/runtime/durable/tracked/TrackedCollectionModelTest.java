@@ -35,10 +35,34 @@ class TrackedCollectionModelTest {
         Seeds.forEach(SEEDS, seed -> new Run<>(kind, seed).play());
     }
 
+    /** The views of these collections have many methods, so they need more seeds. */
+    static List<CollectionKind<?>> orderedKinds() {
+        return CollectionKind.ALL.stream()
+                .filter(kind -> kind.name().matches("(LinkedHash|Tree)(Map|Set)|LinkedList as a deque"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("orderedKinds")
+    <T> void everyEditThroughAViewReplays(CollectionKind<T> kind) {
+        Seeds.forEach(Depth.of(100, 300, 20_000), seed -> new Run<>(kind, seed).play());
+    }
+
     @Test
     void everyMethodIsCalled() {
         for (var operations : List.of(
-                Calls.MAP, Calls.LIST, Calls.SET, Calls.DEQUE, Calls.COLLECTION, Calls.ITERATOR, Calls.LIST_ITERATOR)) {
+                Calls.MAP,
+                Calls.LIST,
+                Calls.SET,
+                Calls.DEQUE,
+                Calls.COLLECTION,
+                Calls.ITERATOR,
+                Calls.LIST_ITERATOR,
+                OrderedCalls.SEQUENCED,
+                OrderedCalls.SEQUENCED_SET,
+                OrderedCalls.NAVIGABLE_SET,
+                OrderedCalls.SEQUENCED_MAP,
+                OrderedCalls.NAVIGABLE_MAP)) {
             assertThat(operations.missing()).isEmpty();
         }
         assertThat(Calls.ENTRY.missing()).isEmpty();
@@ -69,7 +93,7 @@ class TrackedCollectionModelTest {
             for (int left = random.nextInt(30); left > 0; left--) {
                 var element = RandomArguments.number(random);
                 some.add(
-                        kind.operations() == Calls.cast(Calls.MAP)
+                        kind.isMap()
                                 ? new SimpleEntry<>(element, RandomArguments.interned(RandomArguments.value(random)))
                                 : element);
             }
@@ -115,7 +139,7 @@ class TrackedCollectionModelTest {
             var found = elements(other);
             assertThat(found).as("%s", this).isEqualTo(expected);
             assertThat(other.toString()).as("%s", this).isEqualTo(plain.toString());
-            if (!(plain instanceof java.util.Deque)) {
+            if (!(plain instanceof java.util.Deque) || plain instanceof List) {
                 assertThat(other).as("%s", this).isEqualTo(plain).hasSameHashCodeAs(plain);
                 assertThat(plain).as("%s", this).isEqualTo(other);
             }

@@ -24,12 +24,12 @@ class WatchedCollectionModelTest {
 
     @Test
     void aSet() {
-        check(Calls.SET, LinkedHashSet::new);
+        check(OrderedCalls.SEQUENCED_SET, LinkedHashSet::new);
     }
 
     @Test
     void aMap() {
-        check(Calls.MAP, keys -> {
+        check(OrderedCalls.SEQUENCED_MAP, keys -> {
             var map = new LinkedHashMap<Object, Object>();
             keys.forEach(key -> map.put(key, "value"));
             return map;
@@ -55,6 +55,7 @@ class WatchedCollectionModelTest {
             assertThat(watch.mutations() > 0 || plain.toString().equals(before))
                     .as(call)
                     .isTrue();
+            assertThat(OrderedCalls.traits(watched)).as(call).isEqualTo(OrderedCalls.traits(plain));
             assertThat(watched).as(call).hasToString(plain.toString());
         });
     }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * actor may pass such a collection on.
  *
  * <p>The journal doesn't record whether a list was created by {@code List.of}, so recovery must return a modifiable
- * one. The watched collections extend the classes that the codecs promise, so casts keep working.
+ * one. The watched collections extend the classes that the codecs promise, so casts keep working. They leave the actor
+ * inside its replies, so serialization libraries must be able to copy them, under the rules that {@code ForeignCopy}
+ * lists for wrappers.
  */
 public final class MutationWatch {
 

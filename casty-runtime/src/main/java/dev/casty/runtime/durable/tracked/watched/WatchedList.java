@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A recovered list. Its iterators and its reversed view call these methods, but a sublist doesn't. */
-final class WatchedList<E> extends ArrayList<E> implements MutationWatch.Watched {
+class WatchedList<E> extends ArrayList<E> implements MutationWatch.Watched {
 
     private static final long serialVersionUID = 1;
 
@@ -18,6 +18,14 @@ final class WatchedList<E> extends ArrayList<E> implements MutationWatch.Watched
     WatchedList(List<E> contents, MutationWatch watch) {
         super(contents);
         this.watch = watch;
+    }
+
+    /** Creates a copy for a serialization library, which nothing watches. */
+    WatchedList() {}
+
+    /** Makes Java serialization write the plain list. */
+    final Object writeReplace() {
+        return new ArrayList<>(this);
     }
 
     @Override

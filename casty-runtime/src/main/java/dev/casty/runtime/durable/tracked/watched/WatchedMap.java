@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A recovered map. Its three usual views are watched too, and taking any other view counts as a modification. */
-final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatch.Watched {
+class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatch.Watched {
 
     private static final long serialVersionUID = 1;
 
@@ -26,6 +26,14 @@ final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatc
     WatchedMap(Map<K, V> contents, MutationWatch watch) {
         super(contents);
         this.watch = watch;
+    }
+
+    /** Creates a copy for a serialization library, which nothing watches. */
+    WatchedMap() {}
+
+    /** Makes Java serialization write the plain map. */
+    final Object writeReplace() {
+        return new LinkedHashMap<>(this);
     }
 
     @Override
@@ -168,12 +176,12 @@ final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatc
         };
     }
 
-    private class View<E> extends AbstractCollection<E> {
+    private class View<E> extends AbstractCollection<E> implements SequencedCollection<E> {
 
-        final Collection<E> delegate;
-        private final UnaryOperator<E> mapping;
+        final SequencedCollection<E> delegate;
+        final UnaryOperator<E> mapping;
 
-        View(Collection<E> delegate, UnaryOperator<E> mapping) {
+        View(SequencedCollection<E> delegate, UnaryOperator<E> mapping) {
             this.delegate = delegate;
             this.mapping = mapping;
         }
@@ -203,12 +211,22 @@ final class WatchedMap<K, V> extends LinkedHashMap<K, V> implements MutationWatc
         public Spliterator<E> spliterator() {
             return Spliterators.spliterator(this, delegate.spliterator().characteristics());
         }
+
+        @Override
+        public SequencedCollection<E> reversed() {
+            return new View<>(delegate.reversed(), mapping);
+        }
     }
 
-    private final class SetView<E> extends View<E> implements Set<E> {
+    private final class SetView<E> extends View<E> implements SequencedSet<E> {
 
-        SetView(Set<E> delegate, UnaryOperator<E> mapping) {
+        SetView(SequencedSet<E> delegate, UnaryOperator<E> mapping) {
             super(delegate, mapping);
+        }
+
+        @Override
+        public SequencedSet<E> reversed() {
+            return new SetView<>((SequencedSet<E>) delegate.reversed(), mapping);
         }
 
         @Override

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A recovered set. Its bulk operations call these methods, but its reversed view doesn't. */
-final class WatchedSet<E> extends LinkedHashSet<E> implements MutationWatch.Watched {
+class WatchedSet<E> extends LinkedHashSet<E> implements MutationWatch.Watched {
 
     private static final long serialVersionUID = 1;
 
@@ -16,6 +16,14 @@ final class WatchedSet<E> extends LinkedHashSet<E> implements MutationWatch.Watc
     WatchedSet(Set<E> contents, MutationWatch watch) {
         super(contents);
         this.watch = watch;
+    }
+
+    /** Creates a copy for a serialization library, which nothing watches. */
+    WatchedSet() {}
+
+    /** Makes Java serialization write the plain set. */
+    final Object writeReplace() {
+        return new LinkedHashSet<>(this);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.casty.runtime.durable.tracked;
+package dev.casty.runtime.durable.tracked.view;
 
 import java.util.Collection;
 import java.util.Iterator;
@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A collection that forwards all read-only methods to a delegate. */
-abstract class ForwardingCollection<E, C extends Collection<E>> implements Collection<E> {
-    final C delegate;
+public abstract class ForwardingCollection<E, C extends Collection<E>> implements Collection<E> {
+    protected final C delegate;
 
-    ForwardingCollection(C delegate) {
+    protected ForwardingCollection(C delegate) {
         this.delegate = delegate;
     }
 
@@ -19,8 +19,13 @@ abstract class ForwardingCollection<E, C extends Collection<E>> implements Colle
         return delegate;
     }
 
+    /** Makes Java serialization write the plain collection, if a subclass is {@code Serializable}. */
+    protected final Object writeReplace() {
+        return delegate;
+    }
+
     /** Removes the next element that equals {@code o} through the iterator, and returns whether there was one. */
-    static boolean removeNext(Iterator<?> elements, @Nullable Object o) {
+    public static boolean removeNext(Iterator<?> elements, @Nullable Object o) {
         while (elements.hasNext()) {
             if (Objects.equals(o, elements.next())) {
                 elements.remove();

@@ -1,4 +1,4 @@
-package dev.casty.runtime.durable.tracked;
+package dev.casty.runtime.durable.tracked.view;
 
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * recorded only when the map moves on to the next entry, because the map may still reject it.
  */
 final class ReplaceAllRecorder<K, V> implements BiFunction<K, V, V> {
-    private final TrackedMap<K, V> map;
+    private final MapLog<K, V> log;
     private final BiFunction<? super K, ? super V, ? extends V> function;
     private @Nullable K key;
     private @Nullable V value;
     private boolean isPending;
 
-    ReplaceAllRecorder(TrackedMap<K, V> map, BiFunction<? super K, ? super V, ? extends V> function) {
-        this.map = map;
+    ReplaceAllRecorder(MapLog<K, V> log, BiFunction<? super K, ? super V, ? extends V> function) {
+        this.log = log;
         this.function = Objects.requireNonNull(function);
     }
 
@@ -24,7 +24,7 @@ final class ReplaceAllRecorder<K, V> implements BiFunction<K, V, V> {
     @SuppressWarnings("NullAway") // keys and values may be null
     public V apply(K next, V before) {
         if (isPending) {
-            map.recordPut(key, value);
+            log.recordPut(key, value);
             isPending = false;
         }
         V after = function.apply(next, before);
@@ -37,7 +37,7 @@ final class ReplaceAllRecorder<K, V> implements BiFunction<K, V, V> {
     @SuppressWarnings("NullAway")
     void end() {
         if (isPending) {
-            map.recordIfPut(key, value);
+            log.recordIfPut(key, value);
         }
     }
 }

@@ -1,20 +1,31 @@
-package dev.casty.runtime.durable.tracked;
+package dev.casty.runtime.durable.tracked.view;
 
 import dev.casty.runtime.durable.tracked.watched.ForwardingEntry;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The entry set of a tracked map. It wraps every entry that it exposes, so that {@code setValue} is recorded. */
-final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
-    private final TrackedMap<K, V> map;
+class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
+    private final MapLog<K, V> log;
+    private final Map<K, V> map;
 
-    TrackedEntrySet(TrackedMap<K, V> map, Set<Map.Entry<K, V>> delegate) {
-        super(delegate);
+    private TrackedEntrySet(MapLog<K, V> log, Map<K, V> map) {
+        super(map.entrySet());
+        this.log = log;
         this.map = map;
+    }
+
+    /** Wraps the entries of a plain map, or of one of its views. */
+    static <K, V> Set<Map.Entry<K, V>> of(MapLog<K, V> log, Map<K, V> map) {
+        return map.entrySet() instanceof SequencedSet
+                ? new SequencedEntrySet<>(log, map)
+                : new TrackedEntrySet<>(log, map);
     }
 
     /** Returns a view of an entry that records {@code setValue} as a put. */
@@ -24,7 +35,7 @@ final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
             public V setValue(V value) {
                 V before = delegate.setValue(value);
                 if (before != value) {
-                    map.recordIfPut(getKey(), value);
+                    log.recordIfPut(getKey(), value);
                 }
                 return before;
             }
@@ -33,7 +44,7 @@ final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
 
     @Override
     public Iterator<Map.Entry<K, V>> iterator() {
-        return new KeyTrackingIterator<>(delegate.iterator(), Map.Entry::getKey, this::wrap, map::recordRemove);
+        return new KeyTrackingIterator<>(delegate.iterator(), Map.Entry::getKey, this::wrap, log::recordRemove);
     }
 
     @Override
@@ -67,16 +78,28 @@ final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
 
     @Override
     public boolean remove(@Nullable Object o) {
-        var storedKey = o instanceof Map.Entry<?, ?> entry ? map.storedKey(entry.getKey()) : null;
+        var storedKey = o instanceof Map.Entry<?, ?> entry ? log.storedKey(entry.getKey()) : null;
         boolean removed = delegate.remove(o);
         if (removed) {
-            map.recordRemove(storedKey);
+            log.recordRemove(storedKey);
         }
         return removed;
     }
 
     @Override
     public void clear() {
-        map.recordClear(delegate.size(), delegate::clear);
+        log.clearView(map.keySet(), delegate::clear);
+    }
+
+    private static final class SequencedEntrySet<K, V> extends TrackedEntrySet<K, V>
+            implements SequencedSet<Map.Entry<K, V>> {
+        SequencedEntrySet(MapLog<K, V> log, Map<K, V> map) {
+            super(log, map);
+        }
+
+        @Override
+        public SequencedSet<Map.Entry<K, V>> reversed() {
+            return new SequencedEntrySet<>(super.log, ((SequencedMap<K, V>) super.map).reversed());
+        }
     }
 }

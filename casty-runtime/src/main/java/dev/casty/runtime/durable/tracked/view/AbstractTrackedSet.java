@@ -1,4 +1,4 @@
-package dev.casty.runtime.durable.tracked;
+package dev.casty.runtime.durable.tracked.view;
 
 import java.util.Collection;
 import java.util.Set;
