@@ -41,6 +41,7 @@ final class ActiveSegment {
     private final SpareSegment spare;
     private final FileJournalHealth health;
     private final FileJournalMetrics metrics;
+    private final FileWatch watch;
     private final ByteBuffer buffer;
     private List<Staged> staged = new ArrayList<>();
 
@@ -81,6 +82,7 @@ final class ActiveSegment {
         this.health = health;
         index = recovery.index;
         segments = recovery.segments;
+        watch = new FileWatch(storage, mark, segments);
         metrics = new FileJournalMetrics(storage, spare.size());
         metrics.segments(segments.size());
         sealed = recovery.sealed;
@@ -92,6 +94,10 @@ final class ActiveSegment {
         for (var each : segments) {
             lastWakeTimeSegment = each.format() == Segment.WAKE_TIME_FORMAT ? each.number() : lastWakeTimeSegment;
         }
+    }
+
+    FileWatch watch() {
+        return watch;
     }
 
     FileJournalMetrics metrics() {
@@ -205,6 +211,7 @@ final class ActiveSegment {
         if (buffer.position() == 0) {
             return;
         }
+        watch.check();
         var segment = segments.getLast();
         int bytes = buffer.position();
         var event = metrics.beginWrite();
@@ -334,6 +341,7 @@ final class ActiveSegment {
      * records can still go into this segment.
      */
     void roll() throws IOException {
+        watch.check();
         writeBatch();
         spare.complete(nextNumber());
         if (!sealed) {

@@ -13,6 +13,7 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.KeyIndex;
+import dev.casty.runtime.storage.file.segment.Segment;
 import dev.casty.runtime.storage.file.segment.SyncMark;
 import dev.casty.runtime.storage.journal.Scrubbing;
 import dev.casty.runtime.time.Threads;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open {@link dev.casty.journal.FileJournal}: queues requests from any thread and executes them on one thread at a
@@ -120,10 +122,31 @@ public final class FileLog implements CommitJournal, Scrubbing {
         var recovery = new JournalRecovery(storage, mark.read(), index);
         opened.push(recovery);
         recovery.run();
+        if (mark.wasMissing() && recovery.sealed) {
+            warnIfEndIsMissing(storage, recovery);
+        }
         var health = new FileJournalHealth();
         var log = new FileLog(new LogWriter(storage, segmentBytes, mark, recovery, health), health, lockFile);
         log.thread.start();
         return log;
+    }
+
+    /**
+     * Only the sync mark proves that the last segment is missing, because a crash can also leave a journal whose
+     * segments are all sealed. A crash doesn't remove the mark, however.
+     */
+    private static void warnIfEndIsMissing(Storage storage, JournalRecovery recovery) throws IOException {
+        if (!recovery.segments.isEmpty() || storage.list().contains(SpareSegment.NAME)) {
+            long next = recovery.segments.isEmpty()
+                    ? 1
+                    : recovery.segments.getLast().number() + 1;
+            LoggerFactory.getLogger(FileLog.class)
+                    .warn(
+                            "{} is missing, and so is probably {}, with the newest changes. Actors continue from older"
+                                + " states. To recover those changes, stop the system and restore the whole directory",
+                            storage.describe(SyncMark.NAME),
+                            storage.describe(Segment.name(next)));
+        }
     }
 
     /** Closes the resources in reverse order of opening, so that the lock is released last. */

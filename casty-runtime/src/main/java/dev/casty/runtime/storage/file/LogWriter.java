@@ -9,6 +9,7 @@ import dev.casty.journal.KeyPage;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.file.disk.FilesChangedException;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.IndexedKey;
 import dev.casty.runtime.storage.file.index.KeyIndex;
@@ -279,16 +280,25 @@ final class LogWriter {
 
     /** Fails the journal permanently, along with all pending receipts. */
     JournalException fail(Throwable cause) {
-        var exception = new JournalException(
-                active.describe() + " could not be written at offset " + active.offset() + ": " + cause.getMessage()
-                        + ". The journal rejects all further writes. Close the actor system, repair the disk and"
-                        + " restart",
-                cause);
+        var exception = new JournalException(describeFailure(cause), cause);
+        if (cause instanceof FilesChangedException) { // an idle journal has no caller to tell
+            Log.LOG.error("{}", exception.getMessage());
+        }
         failure = exception;
         health.failed(String.valueOf(exception.getMessage()));
         active.abandon(exception);
         abandonScrubs(exception);
         return exception;
+    }
+
+    private String describeFailure(Throwable cause) {
+        return cause instanceof FilesChangedException
+                ? cause.getMessage() + ". The journal rejects all further writes, because they would be lost. Close"
+                        + " the actor system, and check the directory with `casty-journal verify` or"
+                        + " restore it from a backup"
+                : active.describe() + " could not be written at offset " + active.offset() + ": " + cause.getMessage()
+                        + ". The journal rejects all further writes. Close the actor system, repair the disk and"
+                        + " restart";
     }
 
     // ---- Reading
@@ -320,7 +330,8 @@ final class LogWriter {
 
     /** Returns whether there is maintenance to do. Each step is short, so it barely delays new appends. */
     boolean needsMaintenance() {
-        return failure == null && (canCompact() || canFillSpare());
+        return failure == null
+                && (canCompact() || canFillSpare() || active.watch().isDue());
     }
 
     private boolean canCompact() {
@@ -335,6 +346,7 @@ final class LogWriter {
     /** Runs one maintenance step. Compaction comes first, because deleting a segment frees space for the spare. */
     void maintain() {
         try {
+            active.watch().check();
             if (canCompact()) {
                 compact();
             } else if (canFillSpare()) {

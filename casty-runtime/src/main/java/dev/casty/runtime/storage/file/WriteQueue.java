@@ -110,7 +110,7 @@ final class WriteQueue {
                     hasWork.awaitUninterruptibly();
                 } else if (!hasIdleWork.getAsBoolean()) {
                     needsJournalThread = false;
-                    hasWork.awaitUninterruptibly();
+                    awaitWhileIdle();
                 } else {
                     working = true;
                     lock.unlock();
@@ -127,6 +127,16 @@ final class WriteQueue {
             return takeAll();
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Waits for a signal, or until the {@link FileWatch} may be due. */
+    @SuppressWarnings("WaitNotInLoop") // the caller loops
+    private void awaitWhileIdle() {
+        try {
+            long unused = hasWork.awaitNanos(FileWatch.IDLE_INTERVAL_NANOS);
+        } catch (InterruptedException e) {
+            // Only closing the journal ends its thread.
         }
     }
 

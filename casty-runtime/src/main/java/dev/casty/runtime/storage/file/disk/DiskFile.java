@@ -11,12 +11,18 @@ import java.util.concurrent.Future;
 
 /**
  * A file on disk that stays open when a thread is interrupted. An interrupt closes a
- * {@link java.nio.channels.FileChannel} for all its users, so this class uses an asynchronous channel that does its I/O
- * on the calling thread.
+ * {@link java.nio.channels.FileChannel} for all its users, so this class uses an asynchronous channel. That does its I/O
+ * on the calling thread, except on Windows.
  */
-record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFile {
+record DiskFile(Path path, AsynchronousFileChannel channel, FileIdentity identity) implements StorageFile {
     static DiskFile open(Path path, OpenOption... options) throws IOException {
-        return new DiskFile(path, AsynchronousFileChannel.open(path, Set.of(options), new DirectExecutorService()));
+        var channel = AsynchronousFileChannel.open(path, Set.of(options), new DirectExecutorService());
+        try {
+            return new DiskFile(path, channel, FileIdentity.inDirectory(path));
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     @Override
@@ -43,15 +49,29 @@ record DiskFile(Path path, AsynchronousFileChannel channel) implements StorageFi
         }
     }
 
-    /** Never blocks, because the operation has already completed on this thread. */
-    private static int result(Future<Integer> done) throws IOException {
+    /** Waits uninterruptibly, because the operation continues anyway, and its outcome must be known. */
+    private static int result(Future<Integer> operation) throws IOException {
+        boolean wasInterrupted = false;
         try {
-            return done.get();
+            while (true) {
+                try {
+                    return operation.get();
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            throw new AssertionError("the I/O should have completed on the calling thread", e);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
+    }
+
+    @Override
+    public void verifyPresent(String name) throws FilesChangedException {
+        identity.renamedTo(name).verify();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.runtime.storage.file.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -9,12 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores a journal's files in a directory on disk. The directory and its parents are created when it is locked. */
 public final class DiskStorage implements Storage {
     private final Path directory;
     private @Nullable DirectorySyncer directorySyncer;
+    private @Nullable LockFile lock;
 
     public DiskStorage(Path directory) {
         this.directory = directory;
@@ -70,8 +73,9 @@ public final class DiskStorage implements Storage {
     }
 
     private void forceDirectory() throws IOException {
-        try (var opened = DiskFile.open(directory, StandardOpenOption.READ)) {
-            opened.force();
+        var options = Set.of(StandardOpenOption.READ);
+        try (var opened = AsynchronousFileChannel.open(directory, options, new DirectExecutorService())) {
+            opened.force(false);
         }
     }
 
@@ -80,8 +84,9 @@ public final class DiskStorage implements Storage {
         // The two exceptions caught below have only a file name as their message.
         try {
             Files.createDirectories(directory);
-            var locked = LockFile.lock(directory, name);
+            var locked = LockFile.lock(directory, name, false);
             if (locked != null) {
+                lock = locked;
                 force();
                 return locked;
             }
@@ -91,9 +96,41 @@ public final class DiskStorage implements Storage {
         } catch (AccessDeniedException e) {
             throw denied(e);
         }
-        throw new IOException(describe(name)
+        throw locked(name);
+    }
+
+    /** Like {@link #lock}, but also works without write access, as on a read-only mount. */
+    public Closeable lockForReading(String name) throws IOException {
+        var file = directory.resolve(name);
+        boolean exists = Files.exists(file);
+        if (!Files.isDirectory(directory) || Files.isWritable(exists ? file : directory)) {
+            return lock(name);
+        } else if (!exists) {
+            return () -> {}; // a system that has the journal open would have created the file
+        }
+        var locked = LockFile.lock(directory, name, true);
+        if (locked == null) {
+            throw locked(name);
+        }
+        return locked;
+    }
+
+    private IOException locked(String name) {
+        return new IOException(describe(name)
                 + " is locked by another process, or by another actor system in this process. A journal can have"
                 + " only one writer: stop the other system first, or give each its own directory");
+    }
+
+    @Override
+    public boolean isExposed() {
+        return true;
+    }
+
+    @Override
+    public void renewLock() throws FilesChangedException {
+        if (lock != null) {
+            lock.renew();
+        }
     }
 
     @Override

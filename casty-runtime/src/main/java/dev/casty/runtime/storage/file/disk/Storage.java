@@ -30,6 +30,14 @@ public interface Storage {
      */
     Closeable lock(String name) throws IOException;
 
+    /** Returns whether other programs can change the files, so that an open journal must watch them. */
+    default boolean isExposed() {
+        return false;
+    }
+
+    /** Checks that the locked directory still exists and that no other process has locked it, and locks it again. */
+    default void renewLock() throws FilesChangedException {}
+
     /** Returns the free space in bytes, or NaN if it is unknown. */
     default double usableBytes() {
         return Double.NaN;

@@ -19,6 +19,9 @@ public interface StorageFile extends Closeable {
 
     long size() throws IOException;
 
+    /** Checks that the directory still has this file under the given name. */
+    default void verifyPresent(String name) throws FilesChangedException {}
+
     /** Makes all writes so far durable. */
     void force() throws IOException;
 }

@@ -45,7 +45,7 @@ public final class FileJournalStates implements StoredStates {
     public static FileJournalStates open(Path directory) {
         var opened = new ArrayDeque<Closeable>();
         try {
-            opened.push(new DiskStorage(directory).lock("lock"));
+            opened.push(new DiskStorage(directory).lockForReading("lock"));
             var storage = new ReadOnlyStorage(directory);
             var recovery = new JournalRecovery(storage, JournalInspection.readMark(storage));
             opened.push(recovery);

@@ -2,6 +2,7 @@ package dev.casty.runtime.storage.file.segment;
 
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.storage.file.disk.FilesChangedException;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.disk.StorageFile;
 import java.io.Closeable;
@@ -27,6 +28,7 @@ public final class Segment implements Closeable {
 
     private final Storage storage;
     private final long number;
+    private final String name;
     private final StorageFile file;
     private final int size;
     private int format;
@@ -34,6 +36,7 @@ public final class Segment implements Closeable {
     public Segment(Storage storage, long number, StorageFile file, int size, int format) {
         this.storage = storage;
         this.number = number;
+        name = name(number);
         this.file = file;
         this.size = size;
         this.format = format;
@@ -210,6 +213,11 @@ public final class Segment implements Closeable {
 
     public void write(ByteBuffer bytes, int offset) throws IOException {
         file.write(bytes, offset);
+    }
+
+    /** Checks that the directory still has this segment's file. */
+    public void verifyPresent() throws FilesChangedException {
+        file.verifyPresent(name);
     }
 
     public void force() throws IOException {

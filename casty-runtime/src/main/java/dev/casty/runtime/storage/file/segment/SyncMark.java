@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A small file that records the position up to which the journal is durable. It is written after every sync but is not
@@ -18,12 +19,17 @@ public final class SyncMark implements Closeable {
 
     private final StorageFile file;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BYTES);
+    private final boolean wasMissing;
+
+    /** The position that this process has last read or written, or null if a failed write has left that unknown. */
+    private @Nullable Position expected;
 
     /** Opens the file and allocates its bytes right away, because the disk may be full later. */
     public SyncMark(Storage storage) throws IOException {
         file = storage.open(NAME);
         try {
             long size = file.size();
+            wasMissing = size == 0;
             if (size < BYTES) {
                 file.write(ByteBuffer.allocate((int) (BYTES - size)), size);
             }
@@ -38,7 +44,24 @@ public final class SyncMark implements Closeable {
         public static final Position NONE = new Position(0, 0);
     }
 
+    /** Returns whether the file didn't exist, or was empty, when it was opened. */
+    public boolean wasMissing() {
+        return wasMissing;
+    }
+
     public Position read() throws IOException {
+        var position = readFile();
+        expected = position;
+        return position;
+    }
+
+    /** Returns whether another process has written a valid position since this one last read or wrote the mark. */
+    public boolean wasOverwritten() throws IOException {
+        var found = readFile();
+        return expected != null && !found.equals(expected) && !found.equals(Position.NONE);
+    }
+
+    private Position readFile() throws IOException {
         file.read(buffer.clear(), 0);
         if (buffer.hasRemaining() || buffer.getInt(Long.BYTES + Integer.BYTES) != crc()) {
             return Position.NONE;
@@ -49,7 +72,9 @@ public final class SyncMark implements Closeable {
     public void write(long segment, int offset) throws IOException {
         buffer.clear().putLong(segment).putInt(offset).putInt(0);
         buffer.putInt(Long.BYTES + Integer.BYTES, crc());
+        expected = null;
         file.write(buffer.flip(), 0);
+        expected = new Position(segment, offset);
     }
 
     private int crc() {
