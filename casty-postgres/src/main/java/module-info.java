@@ -12,6 +12,8 @@ module dev.casty.postgres {
     exports dev.casty.postgres;
     exports dev.casty.postgres.journal to
             dev.casty.journal.tool;
+    exports dev.casty.postgres.journal.query to
+            dev.casty.journal.tool;
 
     provides dev.casty.spi.ActorTypes with
             dev.casty.postgres.outbox.CastyActorTypes;

@@ -8,6 +8,7 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.postgres.journal.query.CheckedState;
 import dev.casty.postgres.journal.request.RequestPages;
 import dev.casty.postgres.readmodel.EmitterHistory;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -31,8 +32,8 @@ public final class TableSnapshot implements AutoCloseable {
     private static final String NEXT_KEYS =
             "SELECT key FROM {actor} WHERE deleted_at IS NULL AND key > ? ORDER BY key LIMIT " + PAGE;
     private static final String DELETED = "SELECT key, sequence FROM {actor} WHERE deleted_at IS NOT NULL";
-    private static final String ORPHANED_ENTRIES = """
-        SELECT count(*) FROM {entry} e
+    private static final String ORPHANED_KEYS = """
+        SELECT DISTINCT key FROM {entry} e
         WHERE NOT EXISTS (SELECT FROM {actor} a WHERE a.key = e.key AND a.deleted_at IS NULL)
         """;
 
@@ -76,14 +77,19 @@ public final class TableSnapshot implements AutoCloseable {
         return new TableSnapshot(connection, false);
     }
 
-    /** Visits all states in key order. */
+    /**
+     * Visits all states in key order.
+     *
+     * @throws JournalException if one is damaged
+     */
     public void forEach(BiConsumer<String, Stored> state) {
+        orphanedKeys().forEach(this::read); // throws, because the pages below would leave these states out
         for (var keys = keysAfter(""); !keys.isEmpty(); keys = keysAfter(keys.getLast())) {
             var unread = keys;
             while (!unread.isEmpty()) {
                 var states = readLeading(unread);
                 for (int i = 0; i < states.size(); i++) {
-                    state.accept(unread.get(i), states.get(i));
+                    state.accept(unread.get(i), states.get(i).stored());
                 }
                 unread = unread.subList(states.size(), unread.size());
             }
@@ -107,13 +113,22 @@ public final class TableSnapshot implements AutoCloseable {
         return query(() -> connection.queryStrings(NEXT_KEYS, last));
     }
 
-    /** Returns the state of a key. */
+    /**
+     * Returns the state of a key.
+     *
+     * @throws JournalException if it is damaged
+     */
     public Stored read(String key) {
+        return inspect(key).stored();
+    }
+
+    /** Returns the state of a key, even if rows are missing. */
+    public CheckedState inspect(String key) {
         return query(() -> BatchStateRead.one(connection, key));
     }
 
     /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
-    public List<Stored> readLeading(List<String> keys) {
+    public List<CheckedState> readLeading(List<String> keys) {
         return query(() -> BatchStateRead.leading(connection, keys));
     }
 
@@ -167,9 +182,9 @@ public final class TableSnapshot implements AutoCloseable {
         return deleted;
     }
 
-    /** Returns the number of entry rows that belong to no actor. */
-    public long countOrphanedEntries() {
-        return query(() -> connection.queryLong(ORPHANED_ENTRIES));
+    /** Returns the keys that have entries, although their row in the table of actors is missing or marks a deletion. */
+    public List<String> orphanedKeys() {
+        return query(() -> connection.queryStrings(ORPHANED_KEYS));
     }
 
     private interface Visit {

@@ -1,15 +1,18 @@
 package dev.casty.postgres.readmodel;
 
+import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.postgres.journal.query.CheckedState;
 import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites rows that are derived from the actors' states, while systems may run. It stores no cursor, so after a kill the
@@ -64,6 +67,12 @@ final class Backfill<R> {
         /** Computes a row, or returns null to leave the stored one as it is. */
         @Nullable
         R compute(Candidate candidate, Stored state);
+
+        /** Reports an actor whose state is incomplete. Its stored row stays as it is, and the pass continues. */
+        default void damaged(Candidate candidate, JournalException cause) {
+            LoggerFactory.getLogger(Backfill.class)
+                    .warn("A derived row can't be computed, because {}", cause.getMessage());
+        }
 
         long chars(R row);
 
@@ -153,7 +162,7 @@ final class Backfill<R> {
         var rows = new ArrayList<R>();
         long chars = 0;
         for (int at = 0; at < states.size(); at++) {
-            var row = target.compute(batch.get(at), states.get(at));
+            var row = compute(batch.get(at), states.get(at));
             if (row != null) {
                 rows.add(row);
                 chars += target.chars(row);
@@ -165,6 +174,17 @@ final class Backfill<R> {
             }
         }
         return states.size();
+    }
+
+    private @Nullable R compute(Candidate candidate, CheckedState state) {
+        Stored stored;
+        try {
+            stored = state.stored();
+        } catch (JournalException e) {
+            target.damaged(candidate, e);
+            return null;
+        }
+        return target.compute(candidate, stored);
     }
 
     /** Halves a batch that is locked or refused, until only the row at fault is left. */

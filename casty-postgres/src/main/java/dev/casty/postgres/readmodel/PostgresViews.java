@@ -1,12 +1,15 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.Health;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
 import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.postgres.journal.query.CheckedState;
 import dev.casty.query.ViewNotReadyException;
 import dev.casty.runtime.storage.readmodel.Omissions;
 import dev.casty.runtime.storage.readmodel.RowFailure;
@@ -142,7 +145,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
                 var match = matches.get(result.size());
                 List<@Nullable Object> values = null;
                 try {
-                    values = request.rows().rowOf(request.key(), match.key(), state.entries());
+                    values = request.rows().rowOf(request.key(), match.key(), entriesOf(state));
                 } catch (RowFailure e) {
                     Omissions.collect(failures, match.key(), e);
                 }
@@ -151,6 +154,14 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         }
         view.omissions().add(failures);
         return result;
+    }
+
+    private static List<Entry> entriesOf(CheckedState state) {
+        try {
+            return state.stored().entries();
+        } catch (JournalException e) {
+            throw new RowFailure(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.StateException;
+import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -124,8 +125,8 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
 
     @Override
     public @Nullable Row compute(Candidate actor, Stored state) {
-        if (key.parse(actor.key().substring(actor.key().indexOf('/') + 1)) == null) {
-            return null; // the prefix of another class begins with this one
+        if (!belongsToClass(actor)) {
+            return null;
         }
         try {
             return new Row(actor, new ViewRow(table.view(), source.rowOf(key, actor.key(), state.entries())));
@@ -133,6 +134,18 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
             omit(actor, e);
             return null;
         }
+    }
+
+    @Override
+    public void damaged(Candidate actor, JournalException cause) {
+        if (belongsToClass(actor)) {
+            omit(actor, new RowFailure(String.valueOf(cause.getMessage()), cause));
+        }
+    }
+
+    /** The prefix of another class may begin with this one. */
+    private boolean belongsToClass(Candidate actor) {
+        return key.parse(actor.key().substring(actor.key().indexOf('/') + 1)) != null;
     }
 
     private void omit(Candidate actor, RowFailure failure) {

@@ -32,19 +32,21 @@ public record DeleteCommand(EditTarget target, String path, boolean confirmed, b
     public int run(PrintStream out) throws IOException {
         long ids = 0;
         boolean hasState = true;
+        boolean wasDamaged = false;
         if (target.first() instanceof DatabaseLocation database) {
+            wasDamaged = new DamagedStateDeletion(database, path, confirmed).run(out);
             try (var states = database.states()) {
                 ids = states.requests(path, 1).count();
                 hasState = states.hasState(path);
             }
         }
-        if (hasState || ids == 0) {
+        if (!wasDamaged && (hasState || ids == 0)) {
             int status = new JournalEditor(target, "nothing was deleted", "Nothing was deleted.")
                     .run(target.first().inspect(), this::plan, out);
             if (status != ExitStatus.OK) {
                 return status;
             }
-        } else if (!purges || !confirmed) {
+        } else if (!wasDamaged && (!purges || !confirmed)) {
             throw new UsageException("the state of " + Text.printable(path) + " was already deleted. " + keptIds(ids));
         }
         if (ids > 0 && purges && target.first() instanceof DatabaseLocation database) {

@@ -128,7 +128,7 @@ record JournalEditor(EditTarget target, String failurePrefix, String damagedMess
         }
     }
 
-    private static void append(OpenJournal journal, String key, long sequence, Entry entry, boolean isTombstone) {
+    static void append(OpenJournal journal, String key, long sequence, Entry entry, boolean isTombstone) {
         var durable = new CompletableFuture<Void>();
         journal.append(key, sequence, entry.kind(), entry.payload(), new Receipt() {
             @Override

@@ -10,11 +10,15 @@ import java.io.PrintStream;
 import java.util.TreeMap;
 
 /**
- * Checks that every state of a journal in PostgreSQL is readable. The database checks its own storage.
+ * Checks that every state of a journal in PostgreSQL is readable and has all its rows. The rows have no checksums.
  *
  * @param explains whether to print the remedies too
  */
 public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains) implements Command {
+    private static final String UNCERTAIN =
+            "readable, but some states may lack entries. If the database was restored in"
+                    + " part or edited, restore the rows of these actors from a backup. Otherwise nothing is missing";
+
     @Override
     public int run(PrintStream out) throws IOException {
         try (var view = location.inspect()) {
@@ -39,15 +43,13 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
             });
             out.println(Text.count(actors.all().size() - deleted, "actor", "actors") + ", " + Text.number(deleted)
                     + " deleted; " + Text.bytes(bytes));
-            long orphanedRows = view.orphanedRows();
-            if (orphanedRows > 0) {
-                out.println(Text.count(orphanedRows, "row", "rows")
-                        + " of entries belong to no actor. No system reads them, and they can be deleted");
-            }
+            view.doubts()
+                    .forEach((key, reason) ->
+                            out.println("UNCERTAIN: " + Text.printable(key) + ", " + Text.printable(reason)));
             broken.forEach(
                     (key, reason) -> out.println("DAMAGED: " + Text.printable(key) + ", " + Text.printable(reason)));
             if (broken.isEmpty()) {
-                out.println("whole");
+                out.println(view.doubts().isEmpty() ? "whole" : UNCERTAIN);
                 return ExitStatus.OK;
             }
             out.println(explains ? remedy() : "`casty-journal explain " + location + "` says what can be done");
@@ -59,6 +61,7 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
         return "These states were changed by another program or by a newer version of Casty, or the database was"
                 + " restored in part. Other actors are not affected. Restore the database from a backup, or the rows of"
                 + " these actors in all its tables. `casty-journal delete " + location
-                + " PATH --yes` discards an actor's state.";
+                + " PATH --yes` discards an actor's state. To keep what remains of it, `export` it first, and"
+                + " `import` it afterward.";
     }
 }

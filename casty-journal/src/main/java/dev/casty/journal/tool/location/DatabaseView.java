@@ -6,6 +6,7 @@ import dev.casty.journal.Stored;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.TableSnapshot;
+import dev.casty.postgres.journal.query.CheckedState;
 import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.RecordLocation;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,6 +32,9 @@ public final class DatabaseView implements JournalView {
     /** The error of each unreadable state, by key. */
     private final SortedMap<String, String> errors = new TreeMap<>();
 
+    /** Why each state with a gap in its sequence numbers may be incomplete, by key. */
+    private final SortedMap<String, String> doubts = new TreeMap<>();
+
     private final Map<String, Stored> page = new HashMap<>();
 
     DatabaseView(TableSnapshot reading, DatabaseLocation location) {
@@ -42,6 +47,7 @@ public final class DatabaseView implements JournalView {
             }
         }
         reading.deleted().forEach((key, number) -> keys.put(key, deleted(key, number)));
+        addReports(reading.orphanedKeys());
     }
 
     private void addReports(List<String> names) {
@@ -57,7 +63,7 @@ public final class DatabaseView implements JournalView {
 
     private static KeyReport report(String key, Stored stored) {
         var entries = new ArrayList<EntryReport>();
-        long number = stored.sequence() - stored.entries().size();
+        long number = Math.max(0, stored.sequence() - stored.entries().size());
         for (var each : stored.entries()) {
             entries.add(new EntryReport(
                     key, each.kind(), ++number, List.of(new RecordLocation(0, entries.size(), each.payload().length))));
@@ -76,7 +82,7 @@ public final class DatabaseView implements JournalView {
         try {
             var states = reading.readLeading(wanted);
             for (int i = 0; i < states.size(); i++) {
-                cache(wanted.get(i), states.get(i));
+                cache(states.get(i));
             }
             return states.size();
         } catch (JournalException e) {
@@ -87,16 +93,20 @@ public final class DatabaseView implements JournalView {
 
     private void readAlone(String key) {
         try {
-            cache(key, reading.read(key));
+            cache(reading.inspect(key));
         } catch (JournalException e) {
             errors.put(key, String.valueOf(e.getMessage()));
         }
     }
 
-    private void cache(String key, Stored stored) {
-        page.put(key, stored);
-        if (stored.entries().isEmpty()) {
-            errors.put(key, "it has a row, and no entries");
+    private void cache(CheckedState state) {
+        page.put(state.key(), state.remains());
+        var damage = state.damage();
+        var doubt = state.doubt();
+        if (damage != null) {
+            errors.put(state.key(), damage);
+        } else if (doubt != null) {
+            doubts.put(state.key(), doubt);
         }
     }
 
@@ -104,9 +114,13 @@ public final class DatabaseView implements JournalView {
         return errors;
     }
 
-    /** Returns the number of entry rows that belong to no actor. */
-    public long orphanedRows() {
-        return reading.countOrphanedEntries();
+    public SortedMap<String, String> doubts() {
+        return doubts;
+    }
+
+    @Override
+    public Optional<String> incompleteness(String key) {
+        return Optional.ofNullable(errors.getOrDefault(key, doubts.get(key)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** A read-only view of the keys and entries of a journal, whether in a directory or in a database. */
 public interface JournalView extends Closeable {
@@ -28,6 +29,11 @@ public interface JournalView extends Closeable {
     /** Reads a page of an actor's logged events, newest first, which only a database can have. */
     default List<LogRecord> eventsBefore(String key, long id, int limit) {
         return List.of();
+    }
+
+    /** Returns why a state may lack entries, if a database can't tell which. */
+    default Optional<String> incompleteness(String key) {
+        return Optional.empty();
     }
 
     /** Prints a warning if the journal is damaged, and returns the {@code ExitStatus}. */

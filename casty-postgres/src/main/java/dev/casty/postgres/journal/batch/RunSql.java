@@ -11,7 +11,7 @@ public abstract sealed class RunSql permits EntryRowSql, TailSql {
     static final String WAKE_AT = "timestamptz 'epoch' + nullif(g.wake, -1) * interval '1 millisecond'";
 
     /** Appending rewrites a row, so only small rows grow. They also stay below the size that PostgreSQL toasts. */
-    static final int MAX_APPENDED_BYTES = 1024;
+    public static final int MAX_APPENDED_BYTES = 1024;
 
     /** A deleted row may have the same sequence number as a new one, so the deletion must run first. */
     static final String AFTER_CLEARED = "AND (SELECT count(*) FROM cleared) >= 0";

@@ -1,21 +1,16 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.PayloadChunks;
-import dev.casty.postgres.journal.batch.Payloads;
 import java.io.ByteArrayOutputStream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,16 +26,19 @@ public final class BatchStateRead implements Piggyback {
 
     /**
      * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner
-     * look up each actor and its entries, even if the tables were small when it made the plan.
+     * look up each actor and its entries, even if the tables were small when it made the plan. A key without an actor's
+     * row is looked up too, because entries would show that the row was lost.
      */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String READ = """
-        SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?
+        SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?,
+            is_live, has_broken_tail
         FROM (
-            SELECT k.place, a.sequence AS last, e.*,
+            SELECT k.place, a.sequence AS last, a.sequence IS NOT NULL AND a.deleted_at IS NULL AS is_live,
+                %s AS has_broken_tail, e.*,
                 sum(e.bytes) OVER (ORDER BY k.place ROWS UNBOUNDED PRECEDING) AS total
             FROM unnest(?::text[]) WITH ORDINALITY AS k (key, place)
-            CROSS JOIN LATERAL (SELECT * FROM {actor} WHERE key = k.key OFFSET 0) a
+            LEFT JOIN LATERAL (SELECT * FROM {actor} WHERE key = k.key OFFSET 0) a ON true
             LEFT JOIN LATERAL (
                 SELECT *, octet_length(payload)::bigint * greatest(pieces, 1) + %s AS bytes FROM (
                     SELECT sequence, %s AS pieces, snapshot, entries, payload
@@ -54,49 +52,52 @@ public final class BatchStateRead implements Piggyback {
         UNION ALL SELECT a.sequence, 1, a.tail_snapshot, a.tail_entries, a.tail WHERE a.tail IS NOT NULL
         """;
 
-    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(
-            format -> READ.formatted(ROW_BYTES, format.piecesColumn(), format.hasTails() ? AND_TAIL : ""));
+    private static final String HAS_BROKEN_TAIL =
+            "(a.tail IS NULL) <> (a.tail_entries IS NULL) OR a.tail IS NULL AND a.tail_snapshot IS NOT NULL";
+
+    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(format -> READ.formatted(
+            format.hasTails() ? HAS_BROKEN_TAIL : "false",
+            ROW_BYTES,
+            format.piecesColumn(),
+            format.hasTails() ? AND_TAIL : ""));
 
     private static final String READ_PIECES =
-            "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
+            "SELECT piece, payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY"
+                    + " piece";
 
     private final TableFormat format;
     private final List<String> keys;
     private final long maxBytes;
-    private final long[] sequences;
-    private final Map<Integer, TreeMap<Long, Row>> rows = new HashMap<>();
+    private final List<KeyRows> rows;
 
     /** The number of leading keys whose rows are all in the result; 0 until there is a result. */
     private int complete;
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Row(String key, long sequence, int pieces, boolean snapshot, int entries, byte[] payload) {}
 
     BatchStateRead(TableFormat format, List<String> keys, long maxBytes) {
         this.format = format;
         this.keys = keys;
         this.maxBytes = maxBytes;
-        sequences = new long[keys.size()];
+        rows = keys.stream().map(KeyRows::new).toList();
     }
 
     /** Returns the state of one key, whatever its size. */
-    public static Stored one(DatabaseConnection connection, String key) throws SQLException {
+    public static CheckedState one(DatabaseConnection connection, String key) throws SQLException {
         return read(connection, List.of(key), Long.MAX_VALUE, List.of()).getFirst();
     }
 
     /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
-    public static List<Stored> leading(DatabaseConnection connection, List<String> keys) throws SQLException {
+    public static List<CheckedState> leading(DatabaseConnection connection, List<String> keys) throws SQLException {
         return leading(connection, keys, List.of());
     }
 
     /** Like the other method, and runs further queries in the same round trip. */
-    static List<Stored> leading(DatabaseConnection connection, List<String> keys, List<Piggyback> others)
+    static List<CheckedState> leading(DatabaseConnection connection, List<String> keys, List<Piggyback> others)
             throws SQLException {
         var states = read(connection, keys, keys.size() == 1 ? Long.MAX_VALUE : MAX_BYTES, others);
         return states.isEmpty() ? List.of(one(connection, keys.getFirst())) : states;
     }
 
-    private static List<Stored> read(
+    private static List<CheckedState> read(
             DatabaseConnection connection, List<String> keys, long maxBytes, List<Piggyback> others)
             throws SQLException {
         var read = TableFormat.run(connection, format -> {
@@ -104,12 +105,13 @@ public final class BatchStateRead implements Piggyback {
             connection.query(Stream.concat(Stream.of(query), others.stream()).toList());
             return query;
         });
-        var states = new ArrayList<Stored>(read.complete);
-        for (int i = 0; i < read.complete; i++) {
-            for (var row : read.rowsOf(i).entrySet()) {
-                row.setValue(withAllPieces(connection, row.getValue()));
+        var states = new ArrayList<CheckedState>(read.complete);
+        for (var each : read.rows.subList(0, read.complete)) {
+            for (var row = each.rows().listIterator(); row.hasNext(); ) {
+                row.set(withAllPieces(connection, each.key(), row.next()));
             }
-            states.add(read.state(i));
+            var state = each.check();
+            states.add(state.gap() == 0 ? state : state.withAtMostSkipped(SkipLimit.of(connection, each.key())));
         }
         return states;
     }
@@ -126,22 +128,22 @@ public final class BatchStateRead implements Piggyback {
 
     @Override
     public void accept(ResultSet found) throws SQLException {
+        rows.forEach(each -> each.rows().clear()); // a statement may be repeated
         int firstCutOff = keys.size();
         while (found.next()) {
             int index = found.getInt(1) - 1;
-            sequences[index] = found.getLong(2);
+            rows.get(index).setActor(found.getLong(2), found.getBoolean(9), found.getBoolean(10));
             if (found.getBoolean(8)) {
                 firstCutOff = Math.min(firstCutOff, index);
             } else if (found.getInt(6) > 0) {
-                var row = row(keys.get(index), found);
-                rows.computeIfAbsent(index, unused -> new TreeMap<>()).put(row.sequence, row);
+                rows.get(index).rows().add(row(found));
             }
         }
         complete = firstCutOff;
     }
 
-    private static Row row(String key, ResultSet found) throws SQLException {
-        return new Row(key, found.getLong(3), found.getInt(4), found.getBoolean(5), found.getInt(6), found.getBytes(7));
+    private static StateRow row(ResultSet found) throws SQLException {
+        return new StateRow(found.getLong(3), found.getInt(4), found.getBoolean(5), found.getInt(6), found.getBytes(7));
     }
 
     /** Returns the number of leading keys whose states are in the result. */
@@ -150,49 +152,38 @@ public final class BatchStateRead implements Piggyback {
     }
 
     /** Returns the state at an index. With a limit below the size of a piece, no further statement is needed first. */
-    Stored state(int index) {
-        return new Stored(sequences[index], entries(index));
+    CheckedState state(int index) {
+        return rows.get(index).check();
     }
 
-    private Map<Long, Row> rowsOf(int index) {
-        return rows.getOrDefault(index, new TreeMap<>());
-    }
-
-    private List<Entry> entries(int index) {
-        var entries = new ArrayList<Entry>();
-        for (var row : rowsOf(index).values()) {
-            var payloads = Payloads.split(row.key, row.entries, row.payload);
-            for (int i = 0; i < payloads.size(); i++) {
-                var kind = i == 0 && row.snapshot ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
-                entries.add(new Entry(kind, payloads.get(i)));
-            }
-        }
-        return entries;
-    }
-
-    private static Row withAllPieces(DatabaseConnection connection, Row row) throws SQLException {
-        if (row.pieces == 1) {
+    private static StateRow withAllPieces(DatabaseConnection connection, String key, StateRow row) throws SQLException {
+        if (row.pieces() == 1) {
             return row;
         }
-        var all = new ByteArrayOutputStream(Math.multiplyExact(row.pieces, PayloadChunks.BYTES));
-        all.writeBytes(row.payload);
+        var all = new ByteArrayOutputStream(Math.multiplyExact(row.pieces(), PayloadChunks.BYTES));
+        all.writeBytes(row.payload());
         int next = 1;
-        while (next < row.pieces) {
-            next += append(connection, row, next, all);
+        while (next < row.pieces()) {
+            next += append(connection, key, row, next, all);
         }
-        return new Row(row.key, row.sequence, 1, row.snapshot, row.entries, all.toByteArray());
+        return new StateRow(row.sequence(), 1, row.snapshot(), row.entries(), all.toByteArray());
     }
 
-    private static int append(DatabaseConnection connection, Row row, int from, ByteArrayOutputStream all)
+    private static int append(
+            DatabaseConnection connection, String key, StateRow row, int from, ByteArrayOutputStream all)
             throws SQLException {
         var pieces = connection.query(
-                READ_PIECES, found -> found.getBytes(1), row.key, row.sequence, from, from + PIECES - 1);
-        pieces.forEach(all::writeBytes);
-        int count = pieces.size();
-        if (count == 0) {
-            throw new JournalException("entry " + row.sequence + " of " + row.key + " is damaged: piece " + from
-                    + " of " + row.pieces + " is missing. If another node has just replaced it, retry");
+                READ_PIECES,
+                found -> Map.entry(found.getInt(1), found.getBytes(2)),
+                key,
+                row.sequence(),
+                from,
+                from + PIECES - 1);
+        if (pieces.isEmpty() || pieces.getFirst().getKey() != from) {
+            throw new JournalException("entry " + row.sequence() + " of " + key + " is damaged: piece " + from + " of "
+                    + row.pieces() + " is missing. If another node has just replaced it, retry");
         }
-        return count;
+        pieces.forEach(each -> all.writeBytes(each.getValue()));
+        return pieces.size();
     }
 }

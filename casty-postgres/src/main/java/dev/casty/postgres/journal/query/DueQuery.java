@@ -73,7 +73,10 @@ public final class DueQuery extends Query<Due> {
             if (!others.summonFor(
                     others.areSplit()
                             ? StoredState.typeOf(
-                                    key, BatchStateRead.one(connection, key).entries())
+                                    key,
+                                    BatchStateRead.one(connection, key)
+                                            .remains()
+                                            .entries())
                             : "")) {
                 own.add(key);
             }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The loads that ride with one batch of entries. They are sent once, and the readers get those that remain unanswered:
- * large states and replies, and all loads of a batch that has failed. For the writer thread.
+ * large or incomplete states, large replies, and all loads of a batch that has failed. For the writer thread.
  */
 public final class LoadBatch {
     /** The commit waits for these reads, so they are bounded in number and in size. */
@@ -92,8 +92,8 @@ public final class LoadBatch {
         for (int i = 0; i < result.completeStates(); i++) {
             try {
                 var state = result.state(i);
-                if (states.get(i).take() instanceof StateQuery query) {
-                    query.complete(state);
+                if (state.isWhole() && states.get(i).take() instanceof StateQuery query) {
+                    query.complete(state.stored());
                 }
             } catch (JournalException e) {
                 // A reader finds the same damage, and reports it.

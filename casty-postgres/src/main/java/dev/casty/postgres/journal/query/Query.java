@@ -25,8 +25,12 @@ public abstract class Query<T> implements QueuedTask {
     private final Generations generations;
     private final long generation;
 
-    /** The settings that all queries of a journal share. */
-    public record Context(Duration timeout, Generations generations) {}
+    /** The settings and the log that all queries of a journal share. */
+    public record Context(Duration timeout, Generations generations, GapLog gaps) {
+        public Context(Duration timeout, Generations generations) {
+            this(timeout, generations, new GapLog());
+        }
+    }
 
     public Query(Context context) {
         deadline = System.nanoTime() + context.timeout().toNanos();

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal.query;
 
+import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
@@ -9,13 +10,27 @@ import java.util.List;
 
 /** A queued request for the stored entries of one key. */
 public final class StateQuery extends ActorQuery<Stored> {
+    private final GapLog gaps;
+
     public StateQuery(String key, Context context) {
         super(key, context);
+        gaps = context.gaps();
     }
 
     @Override
     public Stored execute(DatabaseConnection connection) throws SQLException {
-        return BatchStateRead.one(connection, key());
+        var state = BatchStateRead.one(connection, key());
+        gaps.check(state);
+        return state.stored();
+    }
+
+    private void completeFrom(CheckedState state) {
+        gaps.check(state);
+        try {
+            complete(state.stored());
+        } catch (JournalException damaged) {
+            fail(damaged);
+        }
     }
 
     @Override
@@ -33,7 +48,7 @@ public final class StateQuery extends ActorQuery<Stored> {
         var states = BatchStateRead.leading(
                 connection, queries.stream().map(StateQuery::key).toList(), others);
         for (int i = 0; i < states.size(); i++) {
-            queries.get(i).complete(states.get(i));
+            queries.get(i).completeFrom(states.get(i));
         }
         return queries.subList(states.size(), queries.size());
     }
