@@ -13,6 +13,7 @@ import dev.casty.journal.tool.state.StoredActors;
 import dev.casty.runtime.durable.inspection.OfflineRequests;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
                     + Text.number(actor.key().sequence()) + ", to " + Text.printable(file)
                     + ". Later changes by a running system are not included");
+            view.incompleteness(actor.key().key())
+                    .ifPresent(reason -> out.println("Warning: the file may lack changes, because " + reason));
             if (requests.omitted() > 0) {
                 out.println("The file doesn't include the oldest " + Text.number(requests.omitted())
                         + " of the actor's "
@@ -77,7 +80,7 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
     }
 
     /** Restricts the file to its owner, because a state may hold sensitive data. */
-    private void write(String text) throws IOException {
+    private void create() {
         try {
             if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
                 Files.createFile(file);
@@ -90,6 +93,28 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
         } catch (IOException e) {
             throw failure(Text.printable(file) + " can't be created: " + Text.printable(e));
         }
-        Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    /** Syncs the file, because some file systems report a full disk only then. A partial file is removed. */
+    private void write(String text) {
+        create();
+        try {
+            Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
+            try (var written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+        } catch (IOException e) {
+            throw failure(Text.printable(file) + " can't be written: " + Text.printable(e) + removePartialFile());
+        }
+    }
+
+    /** Returns a remark for the error message if the file remains. */
+    private String removePartialFile() {
+        try {
+            Files.deleteIfExists(file);
+            return "";
+        } catch (IOException e) {
+            return ". The file is incomplete, so delete it";
+        }
     }
 }

@@ -35,7 +35,7 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         var exported = read();
         int status = new JournalEditor(
                         new EditTarget(List.of(location), false), "nothing was imported", "Nothing was imported.")
-                .run(location.inspectForWriting(), view -> plan(actor(view, exported), exported), out);
+                .run(location.inspectForWriting(), view -> plan(actor(view, exported, out), exported), out);
         if (status == ExitStatus.OK && location instanceof DatabaseLocation database) {
             replaceRequests(database, exported, out);
         }
@@ -52,9 +52,7 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
                 return;
             }
         }
-        var state = new ActorState();
-        state.add(exported.snapshot());
-        database.tables().deleteRequests(exported.path(), state.omittedRequestsMillis());
+        database.tables().deleteRequests(exported.path(), exported.state().omittedRequestsMillis());
         out.println("Its request ids were reset too, so a request from after the export runs again if repeated.");
     }
 
@@ -63,13 +61,15 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), false, message);
     }
 
-    private ExportedState read() throws IOException {
+    private ExportedState read() {
         try {
             return ExportedState.parse(Files.readString(file));
         } catch (NoSuchFileException e) {
             throw failure(Text.printable(file) + " does not exist");
         } catch (CharacterCodingException e) {
             throw failure(Text.printable(file) + " is not valid UTF-8");
+        } catch (IOException e) {
+            throw failure(Text.printable(file) + " can't be read: " + Text.printable(e));
         } catch (UsageException e) {
             throw failure(Text.printable(file) + ", " + e.getMessage());
         }
@@ -80,20 +80,22 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     }
 
     /** Returns the actor to import into, after checking that the import is compatible and confirmed. */
-    private StoredActor actor(JournalView view, ExportedState exported) throws IOException {
+    private StoredActor actor(JournalView view, ExportedState exported, PrintStream out) throws IOException {
         var path = exported.path();
         var actors = new StoredActors(view, location);
         if (actors.has(path)) {
             var actor = actors.get(path);
             var result = ReplayResult.replay(view, actor);
             if (!actor.key().isDeleted() && !result.isDeleted()) {
-                check(actor, result.state(), exported);
+                check(actor, result.state(), exported, out);
                 return actor;
             }
             if (actor.form() == PlainForm.INSTANCE) {
+                checkTypes(new ActorState(), exported, out);
                 return actor;
             }
         } else if (LOCAL_PATH.matcher(path).matches()) {
+            checkTypes(new ActorState(), exported, out);
             return StoredActor.empty(path);
         }
         throw failure(
@@ -104,17 +106,28 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
                         : "\"" + Text.printable(path) + "\" is not an actor path such as /carts/ada");
     }
 
-    private void check(StoredActor actor, ActorState before, ExportedState exported) {
-        var after = new ActorState();
-        after.add(exported.snapshot());
+    private void check(StoredActor actor, ActorState before, ExportedState exported, PrintStream out) {
+        var after = exported.state();
         var mismatch = new ImportCheck(before, after).mismatch();
         if (!mismatch.isEmpty()) {
             throw failure(Text.printable(actor.path()) + " " + mismatch);
-        } else if (!confirmed && losesData(before, after)) {
+        }
+        checkTypes(before, exported, out);
+        if (!confirmed && losesData(before, after)) {
             throw failure("this would permanently replace the state of " + Text.printable(actor.path()) + " ("
                     + Text.count(actor.key().state().size(), "entry", "entries") + ", "
                     + Text.bytes(actor.key().bytes()) + "). Export it first if you may need it, then add --yes");
         }
+    }
+
+    private void checkTypes(ActorState before, ExportedState exported, PrintStream out) {
+        var check = ImportTypeCheck.of(before, exported.state());
+        if (!check.errors().isEmpty()) {
+            throw failure("in " + Text.printable(file) + ", " + String.join("; ", check.errors())
+                    + ". If the class has changed, update the field's type in \"@marks\" or remove it there, and"
+                    + " delete \"@\"");
+        }
+        check.warnings().forEach(each -> out.println("Warning: " + each));
     }
 
     /** Replacing a tombstone loses data only if the file lacks one of its messages. */

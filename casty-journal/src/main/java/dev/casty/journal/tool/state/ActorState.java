@@ -109,6 +109,19 @@ public final class ActorState {
         return kinds;
     }
 
+    /** Returns the fields and the behavior stack by name, omitting fields whose base value is lost. */
+    public Map<String, TypedValue> typedValues() {
+        var values = new LinkedHashMap<String, TypedValue>();
+        for (var name : state.fields()) {
+            if (state.base(name).length > 0) {
+                values.put(name, new TypedValue(name, state.signature(name), withEdits(name, new ArrayList<>())));
+            }
+        }
+        var stack = StoredState.BEHAVIORS;
+        values.put(stack, new TypedValue(stack, state.signature(stack), state.behaviors()));
+        return values;
+    }
+
     /**
      * Serializes the whole state as one snapshot entry.
      *

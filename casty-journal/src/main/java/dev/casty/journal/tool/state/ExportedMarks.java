@@ -71,8 +71,9 @@ final class ExportedMarks {
         });
     }
 
+    /** Ignores the order, because a tool that edits JSON may sort the keys. */
     private static void requireSame(String written, String expected, int values) {
-        if (!written.equals(expected)) {
+        if (!sorted(written).equals(sorted(expected))) {
             int count = Signatures.split(written).size();
             throw new UsageException("\"" + STORED + "\" has "
                     + (count == values
@@ -80,6 +81,10 @@ final class ExportedMarks {
                             : "the types of " + count + " values, but the entry has " + values)
                     + ". Delete it");
         }
+    }
+
+    private static List<String> sorted(String types) {
+        return Signatures.split(types).stream().sorted().toList();
     }
 
     private static JoinedSignatures join(Unpacker in, List<String> names) {

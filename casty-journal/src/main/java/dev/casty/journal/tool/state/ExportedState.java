@@ -84,6 +84,12 @@ public record ExportedState(String path, byte[] snapshot) {
         return new ExportedState(path, state);
     }
 
+    public ActorState state() {
+        var state = new ActorState();
+        state.add(snapshot);
+        return state;
+    }
+
     /** Returns the journal entry, with the actor's wake time if it has pending work. */
     public byte[] payload() {
         return ReservedFields.withPrefix(snapshot);
