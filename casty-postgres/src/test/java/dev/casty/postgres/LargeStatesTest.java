@@ -64,7 +64,7 @@ class LargeStatesTest {
             var batches = new ArrayList<List<Long>>();
             for (var keys = List.copyOf(changes.keySet()); !keys.isEmpty(); ) {
                 var states = snapshot.readLeading(keys);
-                batches.add(states.stream().map(LargeStatesTest::bytes).toList());
+                batches.add(states.stream().map(each -> bytes(each.stored())).toList());
                 keys = keys.subList(states.size(), keys.size());
             }
 
