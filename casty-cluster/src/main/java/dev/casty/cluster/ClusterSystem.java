@@ -74,6 +74,18 @@ public interface ClusterSystem extends ActorSystem {
     }
 
     /**
+     * Returns whether a cluster with this {@linkplain ClusterConfig#clusterId id} has used a shared journal. A cluster of a release
+     * that recorded no id counts for every id. Blocks, and may be called while nodes are running.
+     *
+     * @throws dev.casty.journal.JournalException if the journal can't be opened or read
+     */
+    static boolean existsIn(SharedJournal journal, String clusterId) {
+        try (var open = journal.openShared()) {
+            return ClusterRenaming.belongsTo(open, clusterId);
+        }
+    }
+
+    /**
      * Casts an actor system to a cluster node, as in {@code ClusterSystem.of(ctx.system())}.
      *
      * @throws IllegalArgumentException if the system is not part of a cluster

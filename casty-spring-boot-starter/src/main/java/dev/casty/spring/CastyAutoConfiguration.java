@@ -14,10 +14,16 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Auto-configuration for the {@link ActorSystem} bean, which is a {@link ClusterSystem} if
@@ -38,6 +44,8 @@ import org.springframework.context.annotation.DependsOn;
 @AutoConfiguration
 @EnableConfigurationProperties(CastyProperties.class)
 public final class CastyAutoConfiguration {
+    private static final String CLUSTERING = "casty.cluster.enabled";
+
     CastyAutoConfiguration() {}
 
     @Bean
@@ -90,7 +98,7 @@ public final class CastyAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty(name = "casty.cluster.enabled", havingValue = false, matchIfMissing = true)
+    @ConditionalOnBooleanProperty(name = CLUSTERING, havingValue = false, matchIfMissing = true)
     @ConditionalOnMissingBean(ActorSystem.class)
     static class Alone {
         @Bean
@@ -100,12 +108,34 @@ public final class CastyAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("casty.cluster.enabled")
+    @ConditionalOnBooleanProperty(CLUSTERING)
     @ConditionalOnMissingBean(ActorSystem.class)
     static class InCluster {
         @Bean
         ClusterSystem actorSystem(SystemFactory factory, ObjectProvider<Journal> journal) {
             return factory.startNode(journal.getIfAvailable());
+        }
+    }
+
+    /** Applies if neither of the two above does. Otherwise the first bean that needs the system would report a missing bean. */
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(NeitherTrueNorFalse.class)
+    @ConditionalOnMissingBean(ActorSystem.class)
+    static class Undecided {
+        @Bean
+        ClusterSystem actorSystem(Environment environment) {
+            throw new InvalidConfigurationPropertyValueException(
+                    CLUSTERING,
+                    environment.getProperty(CLUSTERING),
+                    "The value must be true or false, without quotes or whitespace");
+        }
+    }
+
+    static final class NeitherTrueNorFalse implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            var value = context.getEnvironment().getProperty(CLUSTERING, "false");
+            return !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false");
         }
     }
 }

@@ -64,6 +64,9 @@ final class ConfigurationCheck implements InitializingBean {
         if (enabled ? !isConfigured && !hasBean(Journal.class) : isConfigured) {
             throw notApplied(POSTGRES, enabled);
         }
+        if (properties.postgres().outbox() && isConfigured && !context.containsBeanDefinition("castyOutbox")) {
+            throw notApplied(OutboxAutoConfiguration.PROPERTY, true);
+        }
     }
 
     private void checkDashboard() {
@@ -81,6 +84,9 @@ final class ConfigurationCheck implements InitializingBean {
                     DASHBOARD, true, "The dashboard needs Spring MVC or WebFlux, and neither is on the class path");
         }
         var path = properties.dashboard().path();
+        if (isServed) {
+            LiteralValue.reject("casty.dashboard.path", path);
+        }
         if (!path.matches("(/[^/*?{}]+)*")) {
             throw new InvalidConfigurationPropertyValueException(
                     "casty.dashboard.path",

@@ -47,9 +47,9 @@ public final class PostgresAutoConfiguration {
             ObjectProvider<DataSource> database, JournalDataSource dedicated, CastyProperties properties) {
         var settings = properties.postgres();
         var url = settings.url();
-        var journal =
-                url == null ? PostgresJournal.of(dedicated.derivedFrom(database.getObject())) : PostgresJournal.at(url);
+        var journal = url == null ? PostgresJournal.of(dedicated.derivedFrom(database.getObject())) : journalAt(url);
         var schema = settings.schema();
+        LiteralValue.reject("casty.postgres.schema", schema);
         var configured = (schema == null ? journal : journal.schema(schema))
                 .migrate(settings.migrate())
                 .handover(settings.handover());
@@ -61,6 +61,12 @@ public final class PostgresAutoConfiguration {
             upgradeTables(() -> configured.upgradeTablesTo(version), "upgrade-tables-to is " + version);
         }
         return configured;
+    }
+
+    private static PostgresJournal journalAt(String url) {
+        var checked = new DatabaseUrl(url);
+        checked.warnIfFlawed();
+        return checked.explaining(() -> PostgresJournal.at(url));
     }
 
     /** The application works on the old tables too, so a running backup or an old instance must not keep it down. */

@@ -6,7 +6,6 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.ClusterTls;
-import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.postgres.PostgresJournal;
@@ -19,6 +18,7 @@ import dev.casty.telemetry.MdcPropagation;
 import dev.casty.telemetry.SystemListener;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +68,8 @@ final class SystemFactory {
         journalDescription =
                 journal == null && mayBeCustomized ? "as set by a SystemCustomizer, if any" : describe(journal);
         evictor.claim(journal, null);
-        return settings.build();
+        LiteralValue.flawed("casty.name", properties.name()).ifPresent(each -> each.warn("It only appears in logs"));
+        return explainingUrl(settings::build);
     }
 
     ClusterSystem startNode(@Nullable Journal journalBean) {
@@ -88,8 +89,20 @@ final class SystemFactory {
         var configured = settings.provide(new EmptyCollections()).build();
         var config = TrainingRun.isActive() ? TrainingRun.isolate(configured) : configured;
         journalDescription = describe(config.journal());
-        evictor.claim(config.journal(), config);
-        return ClusterSystem.startHoldingBackgroundWork(config, listeners().toArray(SystemListener[]::new));
+        return explainingUrl(() -> {
+            evictor.claim(config.journal(), config);
+            if (!TrainingRun.isActive()) {
+                new ClusterValueCheck(properties, config).run();
+            }
+            return ClusterSystem.startHoldingBackgroundWork(config, listeners().toArray(SystemListener[]::new));
+        });
+    }
+
+    private <T> T explainingUrl(Supplier<T> start) {
+        var url = beans.containsBeanDefinition("castyJournal")
+                ? properties.postgres().url()
+                : null;
+        return url == null ? start.get() : new DatabaseUrl(url).explaining(start);
     }
 
     /** Describes the system's journal. Empty if this factory has started no system. */
@@ -112,7 +125,7 @@ final class SystemFactory {
                     bean.getClass().getName());
         }
         var directory = properties.journal();
-        return bean != null || directory == null ? bean : FileJournal.at(directory);
+        return bean != null || directory == null ? bean : JournalDirectory.journalAt(directory);
     }
 
     /** The starter's own listeners are not beans, which would make an application's injection of its listener ambiguous. */
@@ -169,9 +182,9 @@ final class SystemFactory {
                 "casty.cluster.keyed-replicas",
                 cluster.keyedReplicas(),
                 count -> settings.keyedScope(ClusterScope.replicas(count).consistency(cluster.keyedConsistency())));
-        settings.seeds(cluster.seeds().toArray(String[]::new));
+        apply("casty.cluster.seeds", cluster.seeds(), all -> settings.seeds(all.toArray(String[]::new)));
         if (!cluster.founders().isEmpty()) {
-            settings.founders(cluster.founders().toArray(String[]::new));
+            apply("casty.cluster.founders", cluster.founders(), all -> settings.founders(all.toArray(String[]::new)));
         }
         ifSet(cluster.tls(), tls -> settings.tls(new ClusterTls(tls.certificate(), tls.key(), tls.authority())));
         if (cluster.insecure()) {

@@ -1,5 +1,6 @@
 package dev.casty.cluster.sharedjournal.admission;
 
+import dev.casty.cluster.ownership.StorageRoster;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
@@ -9,12 +10,23 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Changes the cluster id that a shared journal records for the {@link ClusterIdCheck}. */
+/** Reads and changes the cluster id that a shared journal records for the {@link ClusterIdCheck}. */
 public final class ClusterRenaming {
     /** The key under which a shared journal stores the register. */
     private static final String KEY = "register:/" + ClusterIdCheck.REGISTER;
 
+    /** Every release writes this register when its first node starts. */
+    private static final String ROSTER_KEY = "register:/" + StorageRoster.REGISTER;
+
     private ClusterRenaming() {}
+
+    /** Whether a journal records this id, or has been used by a cluster that recorded none. Blocks. */
+    public static boolean belongsTo(OpenJournal journal, String id) {
+        var recorded = journal.read(KEY).entries();
+        return recorded.isEmpty()
+                ? !journal.read(ROSTER_KEY).entries().isEmpty()
+                : new String(recorded.getLast().payload(), StandardCharsets.UTF_8).equals(id);
+    }
 
     /**
      * Records {@code to} in a journal that records {@code from}, {@code to} or no id. Blocks until that is durable.

@@ -1,0 +1,48 @@
+package dev.casty.spring;
+
+import dev.casty.journal.FileJournal;
+import dev.casty.journal.Journal;
+import dev.casty.journal.OpenJournal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Keeps a {@link LiteralValue} in {@code casty.journal} from selecting a new, empty journal. */
+final class JournalDirectory {
+    private JournalDirectory() {}
+
+    /** Fails only when it is opened, because a customizer or a training run may replace the journal. */
+    private record Rejected(LiteralValue directory) implements Journal {
+        @Override
+        public OpenJournal open() {
+            throw directory.failure();
+        }
+
+        @Override
+        public String toString() {
+            return "not the one in casty.journal";
+        }
+    }
+
+    static Journal journalAt(Path directory) {
+        var flawed = LiteralValue.flawed("casty.journal", directory).orElse(null);
+        if (flawed != null && !hasJournal(directory)) {
+            return new Rejected(flawed);
+        } else if (flawed != null) {
+            flawed.warn("Casty keeps using the journal in that directory. Move it before you correct the property");
+        }
+        return FileJournal.at(directory);
+    }
+
+    private static boolean hasJournal(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        // A journal has a lock file from its first start, and a copy of one has at least its segments.
+        try (var files = Files.newDirectoryStream(directory, "{lock,*.segment}")) {
+            return files.iterator().hasNext();
+        } catch (IOException e) {
+            return true; // opening the journal reports the problem
+        }
+    }
+}
