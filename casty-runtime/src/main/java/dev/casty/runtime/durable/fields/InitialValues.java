@@ -1,12 +1,16 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.runtime.classfile.initial.Variability;
 import dev.casty.runtime.durable.fields.InitialCollections.InstanceFactory;
+import dev.casty.runtime.durable.fields.VaryingInitializers.Evidence;
 import dev.casty.spi.Detection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the initial values that would differ next time, such as a random id, for an actor that has no state yet. They are a note in
@@ -15,8 +19,11 @@ import java.util.Set;
  * @param <A> the actor's class
  */
 public final class InitialValues<A> {
-    /** The encodings of an empty map, list and string. */
-    private static final Set<Byte> EMPTY = Set.of((byte) 0x80, (byte) 0x90, (byte) 0xa0);
+    /** The encodings of an empty map, list and string, and of null. */
+    private static final Set<Byte> EMPTY = Set.of((byte) 0x80, (byte) 0x90, (byte) 0xa0, (byte) 0xc0);
+
+    /** The encodings of false and true. */
+    private static final Set<Byte> FLAGS = Set.of((byte) 0xc2, (byte) 0xc3);
 
     private final TrackedState<A> state;
 
@@ -42,24 +49,49 @@ public final class InitialValues<A> {
         }
     }
 
-    /** Whether an unchanged instance has such values. That may create another instance, once for each class. */
+    /** Whether an unchanged instance may have such values. */
     public boolean vary(A actor, VaryingInitializers initializers, InstanceFactory<A> factory) {
         if (state.varyingFields == null) {
-            var set = state.fields.stream()
-                    .filter(each -> isSet(each, actor))
-                    .map(each -> each.field)
-                    .toList();
-            try {
-                state.varyingFields = set.isEmpty()
-                        ? set
-                        : List.copyOf(initializers
-                                .examples(state.type, () -> actor, factory, state.encoder)
-                                .keySet());
-            } catch (Throwable e) { // the constructor takes a resource that only one instance can have
-                state.varyingFields = set;
-            }
+            state.varyingFields = fieldsToKeep(actor, initializers);
         }
         return !state.varyingFields.isEmpty();
+    }
+
+    /**
+     * A value that the bytecode doesn't explain is kept for the first instance of its class, and for later ones if it has
+     * differed between two of them.
+     */
+    private List<Integer> fieldsToKeep(A actor, VaryingInitializers initializers) {
+        var analysis = VaryingInitializers.analysisOf(state.type, actor.getClass());
+        var candidates = state.fields.stream()
+                .filter(each -> analysis.get(each.field) != Variability.FIXED)
+                .toList();
+        var unknown = candidates.stream()
+                .filter(each -> analysis.get(each.field) == Variability.UNKNOWN)
+                .collect(Collectors.toMap(each -> each.field, each -> each.encode(actor)));
+        var evidence = unknown.isEmpty() ? Map.<Integer, Evidence>of() : initializers.compare(state.type, unknown);
+        var kept = new ArrayList<Integer>();
+        boolean needsWrite = false;
+        for (var each : candidates) {
+            var shown = evidence.getOrDefault(each.field, Evidence.DIFFERENT);
+            boolean isBlank = EMPTY.contains(each.encode(actor)[0]);
+            needsWrite |= !isBlank && (shown == Evidence.DIFFERENT || shown == Evidence.NONE && hasAnyValue(actor));
+            if (shown != Evidence.EQUAL || hasFewValues(each, actor)) {
+                kept.add(each.field);
+            }
+        }
+        return needsWrite ? kept : List.of();
+    }
+
+    /** A flag or an enum constant may be random although it was equal in all instances so far. */
+    private boolean hasFewValues(FieldTracker<A> field, A actor) {
+        return FLAGS.contains(field.encode(actor)[0])
+                || state.type.detection(field.field) == Detection.IDENTITY
+                        && state.type.value(actor, field.field) instanceof Enum;
+    }
+
+    private boolean hasAnyValue(A actor) {
+        return state.fields.stream().anyMatch(each -> isSet(each, actor));
     }
 
     private boolean isSet(FieldTracker<A> field, A actor) {
@@ -80,9 +112,7 @@ public final class InitialValues<A> {
         var values = new LinkedHashMap<Integer, byte[]>();
         var varying = Objects.requireNonNull(state.varyingFields, "varyingFields");
         for (var each : state.fields) {
-            // A flag or an enum constant may be random too, although it was equal in the two instances.
-            var detection = state.type.detection(each.field);
-            if (varying.contains(each.field) || detection == Detection.BITS || detection == Detection.IDENTITY) {
+            if (varying.contains(each.field)) {
                 values.put(each.field, each.encode(actor));
             }
         }

@@ -1,93 +1,78 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.codec.CodecException;
-import dev.casty.runtime.durable.fields.InitialCollections.InstanceFactory;
-import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.classfile.initial.Variability;
 import dev.casty.spi.StateType;
-import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the fields that each new instance initializes differently, as with a random number or the time. It compares two
- * instances once for each class. Thread-safe.
+ * Learns which initial values vary, from the instances that one system creates anyway. An extra instance would answer that
+ * sooner, but a constructor may take a number from a sequence or register its object. Thread-safe.
  */
 public final class VaryingInitializers {
-    /** Long enough for a clock that counts milliseconds to advance. */
-    public static final Duration INTERVAL = Duration.ofMillis(2);
+    private static final ClassValue<Map<StateType<?>, List<Variability>>> ANALYSES = new ClassValue<>() {
+        @Override
+        protected Map<StateType<?>, List<Variability>> computeValue(Class<?> actorClass) {
+            return new ConcurrentHashMap<>(2);
+        }
+    };
 
-    private final Runnable pause;
+    private final Map<StateType<?>, Sample> samples = new ConcurrentHashMap<>();
 
-    /** For each class, two encoded initial values of each field that varies. */
-    private final Map<StateType<?>, Map<Integer, List<byte[]>>> examples = new ConcurrentHashMap<>();
-
-    /** {@code pause} lets the {@link #INTERVAL} pass. */
-    public VaryingInitializers(Runnable pause) {
-        this.pause = pause;
+    /** What the instances so far have shown about a field. */
+    enum Evidence {
+        NONE,
+        EQUAL,
+        DIFFERENT
     }
 
-    /** Returns an instance that pauses in real time, so that it doesn't advance the clock of a simulation. */
-    public static VaryingInitializers inRealTime() {
-        return new VaryingInitializers(() -> {
-            try {
-                Thread.sleep(INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+    /** The encoded values of the first instance of a class. */
+    private static final class Sample {
+        final Map<Integer, byte[]> values;
+        final Set<Integer> different = ConcurrentHashMap.newKeySet();
+
+        /** Whether a clock has advanced since, so that an equal value is not the time. */
+        volatile boolean isComparable;
+
+        Sample(Map<Integer, byte[]> values) {
+            this.values = values;
+        }
+    }
+
+    /** Returns what the bytecode shows about each field, by its number. */
+    static List<Variability> analysisOf(StateType<?> type, Class<?> actorClass) {
+        return ANALYSES.get(actorClass).computeIfAbsent(type, any -> FieldVariability.of(type, actorClass));
+    }
+
+    /** Compares the encoded initial values of an instance with earlier ones. Blocks briefly for the first instance of a class. */
+    Map<Integer, Evidence> compare(StateType<?> type, Map<Integer, byte[]> values) {
+        var own = new Sample(values);
+        var first = samples.computeIfAbsent(type, any -> own);
+        var otherwise = first.isComparable ? Evidence.EQUAL : Evidence.NONE;
+        var evidence = new HashMap<Integer, Evidence>();
+        values.forEach((field, value) -> {
+            if (!Arrays.equals(value, first.values.get(field))) {
+                first.different.add(field);
             }
+            evidence.put(field, first.different.contains(field) ? Evidence.DIFFERENT : otherwise);
         });
+        if (first == own) {
+            letClockAdvance();
+            own.isComparable = true;
+        }
+        return evidence;
     }
 
-    /** Returns whether an actor's row varies with the initial value of one of these fields. Overwrites those fields. */
-    public <A> boolean affectRow(
-            StateType<A> type, A actor, List<Integer> fields, InstanceFactory<A> factory, StateEncoder encoder)
-            throws Throwable {
-        var view = Objects.requireNonNull(type.view(), "view");
-        var varying = examples(type, factory, factory, encoder);
-        for (int field : fields) {
-            Function<byte[], @Nullable List<@Nullable Object>> rowWith = value -> {
-                type.read(actor, field, encoder.reader(value));
-                return view.values(actor);
-            };
-            var values = varying.get(field);
-            if (values != null && !Objects.equals(rowWith.apply(values.getFirst()), rowWith.apply(values.getLast()))) {
-                return true;
-            }
+    /** Pauses in real time, so that it doesn't advance the clock of a simulation. */
+    private static void letClockAdvance() {
+        try {
+            Thread.sleep(ScratchInitializers.INTERVAL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-        return false;
-    }
-
-    /** Returns examples for each field that varies, by its number. {@code first} may return an instance that is in use. */
-    <A> Map<Integer, List<byte[]>> examples(
-            StateType<A> type, InstanceFactory<A> first, InstanceFactory<A> second, StateEncoder encoder)
-            throws Throwable {
-        var known = examples.get(type);
-        if (known == null) {
-            var earlier = first.create();
-            pause.run();
-            var later = second.create();
-            known = new TreeMap<>();
-            for (int field = 0; field < type.size(); field++) {
-                int number = field;
-                try {
-                    var values = Stream.of(earlier, later)
-                            .map(each -> encoder.encode(out -> type.write(each, number, out.ofField())))
-                            .toList();
-                    if (!Arrays.equals(values.getFirst(), values.getLast())) {
-                        known.put(field, values);
-                    }
-                } catch (CodecException e) {
-                    // An activation couldn't store the value either.
-                }
-            }
-            examples.put(type, known);
-        }
-        return known;
     }
 }

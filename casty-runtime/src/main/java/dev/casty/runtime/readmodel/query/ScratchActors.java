@@ -7,8 +7,8 @@ import dev.casty.journal.Entry;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.fields.InitialCollections;
+import dev.casty.runtime.durable.fields.ScratchInitializers;
 import dev.casty.runtime.durable.fields.StateTracker;
-import dev.casty.runtime.durable.fields.VaryingInitializers;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.journal.StateForms;
@@ -33,7 +33,7 @@ final class ScratchActors implements ViewStore.RowSource {
     private final Provisions provisions;
     private final Function<String, Surroundings> surroundings;
     private final Function<String, List<Entry>> activation;
-    private final VaryingInitializers initializers;
+    private final ScratchInitializers initializers;
     private final StateForms forms = new StateForms();
 
     /** A row's stored values, which are final unless they depend on an initial value that is not stored yet. */
@@ -53,11 +53,11 @@ final class ScratchActors implements ViewStore.RowSource {
         this.provisions = provisions;
         this.surroundings = surroundings;
         this.activation = activation;
-        initializers = new VaryingInitializers(() -> pause(platform));
+        initializers = new ScratchInitializers(() -> pause(platform));
     }
 
     private static void pause(Platform platform) {
-        long end = platform.clock().nanoTime() + VaryingInitializers.INTERVAL.toNanos();
+        long end = platform.clock().nanoTime() + ScratchInitializers.INTERVAL.toNanos();
         for (long left = end - platform.clock().nanoTime();
                 left > 0 && !Thread.currentThread().isInterrupted();
                 left = end - platform.clock().nanoTime()) {

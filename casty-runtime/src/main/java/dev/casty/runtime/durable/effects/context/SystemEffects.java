@@ -84,7 +84,7 @@ public final class SystemEffects {
     private final Map<Class<?>, RateLimit> retentionWarnings = new ConcurrentHashMap<>();
     private final ChangedActors changedActors = new ChangedActors();
     private final StateLocks stateLocks = new StateLocks();
-    private final VaryingInitializers initializers = VaryingInitializers.inRealTime();
+    private final VaryingInitializers initializers = new VaryingInitializers();
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
     private volatile Runnable logListener = () -> {};

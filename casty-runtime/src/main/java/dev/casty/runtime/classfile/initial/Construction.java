@@ -1,0 +1,144 @@
+package dev.casty.runtime.classfile.initial;
+
+import dev.casty.runtime.classfile.ClassFile;
+import dev.casty.runtime.classfile.ClassFile.FieldRef;
+import dev.casty.runtime.classfile.ClassFile.Member;
+import dev.casty.runtime.classfile.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.Instruction.Dispatch;
+import dev.casty.runtime.classfile.Instruction.Invoke;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The analysis of all constructors of one class, and of the code that they call. */
+public final class Construction {
+    /** Bounds the time of the analysis and the depth of its recursion. Further methods count as unknown. */
+    private static final int MAX_ROUTINES = 200;
+
+    private final Class<?> type;
+    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+    private final Map<MethodRef, Routine> routines = new HashMap<>();
+    private final Map<FieldRef, Value> fields = new HashMap<>();
+    private final List<ClassFile> hierarchy;
+
+    private Construction(Class<?> type) {
+        this.type = type;
+        hierarchy = hierarchyOf(type.getName().replace('.', '/')).toList();
+    }
+
+    /**
+     * Judges the instance fields that a class declares or inherits, by their names.
+     *
+     * @return empty if a class file is not available, as in a native image, or has an unknown format
+     */
+    public static Optional<Map<String, Variability>> analyze(Class<?> type) {
+        try {
+            return new Construction(type).judgeFields();
+        } catch (UncheckedIOException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Map<String, Variability>> judgeFields() {
+        if (hierarchy.isEmpty() || !hierarchy.getLast().superclass().orElse("").equals("java/lang/Object")) {
+            return Optional.empty();
+        }
+        var own = hierarchy.getFirst();
+        own.methods().filter(each -> each.name().equals("<init>")).forEach(each -> routineOf(own, each));
+        var judged = new HashMap<String, Variability>();
+        for (var file : hierarchy) {
+            file.instanceFields().forEach(each -> {
+                var value = field(new FieldRef(file.name(), each.name(), each.descriptor()));
+                judged.merge(each.name(), value.variability(), Variability::or);
+            });
+        }
+        return Optional.of(judged);
+    }
+
+    boolean isOwn(FieldRef field) {
+        return isOwn(field.owner());
+    }
+
+    private boolean isOwn(String className) {
+        return hierarchy.stream().anyMatch(each -> each.name().equals(className));
+    }
+
+    /** Ignores the owner of another class's field, because a reference may name any class that inherits it. */
+    Value field(FieldRef field) {
+        var key = new FieldRef(isOwn(field) ? type.getName() : "", field.name(), field.descriptor());
+        return fields.computeIfAbsent(key, any -> new Value());
+    }
+
+    Routine routineFor(Invoke call) {
+        var called = call.method();
+        boolean isVirtual = call.dispatch() == Dispatch.VIRTUAL;
+        boolean isOnActor = isVirtual && isOwn(called.owner());
+        var owners = isOnActor ? hierarchy : hierarchyOf(called.owner()).toList();
+        for (var owner : owners) {
+            var member = owner.methods()
+                    .filter(each -> each.name().equals(called.name())
+                            && each.descriptor().equals(called.descriptor()))
+                    .findAny();
+            if (member.isPresent()) {
+                boolean mayBeOverridden = isVirtual
+                        && !isOnActor
+                        && member.get().isOverridable()
+                        && !owners.getFirst().isFinal();
+                return mayBeOverridden ? opaque(called, Variability.UNKNOWN) : routineOf(owner, member.get());
+            }
+        }
+        boolean isOfEnum = owners.stream().anyMatch(each -> each.superclass().equals(Optional.of("java/lang/Enum")));
+        return opaque(called, isOfEnum ? LibraryCalls.of(inEnum(called)) : LibraryCalls.of(called));
+    }
+
+    private static MethodRef inEnum(MethodRef called) {
+        return new MethodRef("java/lang/Enum", called.name(), called.descriptor());
+    }
+
+    private Routine routineOf(ClassFile owner, Member member) {
+        var method = new MethodRef(owner.name(), member.name(), member.descriptor());
+        var known = routines.get(method);
+        if (known != null) {
+            return known;
+        }
+        var body = routines.size() < MAX_ROUTINES ? owner.bodyOf(member).orElse(null) : null;
+        if (body == null) {
+            return opaque(method, Variability.UNKNOWN);
+        }
+        var routine = new Routine(this, method, member.isStatic());
+        routines.put(method, routine);
+        routine.analyze(body);
+        return routine;
+    }
+
+    private Routine opaque(MethodRef method, Variability result) {
+        var routine = new Routine(this, method, true);
+        routine.result.raiseTo(result);
+        return routine;
+    }
+
+    /** Returns a class and its superclasses, up to the first one that belongs to a standard library or has no file. */
+    private Stream<ClassFile> hierarchyOf(String name) {
+        return Stream.iterate(
+                        find(name),
+                        Optional::isPresent,
+                        each -> each.flatMap(ClassFile::superclass).flatMap(this::find))
+                .map(Optional::orElseThrow);
+    }
+
+    private Optional<ClassFile> find(String name) {
+        return LibraryCalls.isLibrary(name) ? Optional.empty() : files.computeIfAbsent(name, this::read);
+    }
+
+    private Optional<ClassFile> read(String name) {
+        try {
+            return ClassFile.read(type, name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
