@@ -21,7 +21,7 @@ import dev.casty.codec.Unpacker;
 final class ForeignCopy {
     private ForeignCopy() {}
 
-    /** Returns a placeholder. An actor that stores the copy wraps its delegate again, with the field's codec. */
+    /** Returns a placeholder. An actor that stores the copy encodes it with the field's codec. */
     static <T> Codec<T> codec() {
         return new Codec<>() {
             @Override

@@ -75,7 +75,7 @@ class WrapperInterfacesTest {
 
     @ParameterizedTest
     @MethodSource("collections")
-    void aCopyByASerializationLibraryLogsNothingAndIsWrappedAgainInAField(Object plain) throws Exception {
+    void aCopyByASerializationLibraryLogsNothingAndBelongsToNoRecorder(Object plain) throws Exception {
         var copy = (TrackedCollection)
                 wrap(plain).getClass().getDeclaredConstructor().newInstance();
 
