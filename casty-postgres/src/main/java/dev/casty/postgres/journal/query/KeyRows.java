@@ -3,7 +3,7 @@ package dev.casty.postgres.journal.query;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.journal.batch.Payloads;
-import dev.casty.runtime.durable.inspection.FirstEntryCheck;
+import dev.casty.runtime.durable.inspection.StoredState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +78,7 @@ final class KeyRows {
             return "it has entries that are newer than its row in the table of actors";
         }
         boolean mayLackStart = !rows.getFirst().snapshot() && stored.entries().size() < sequence;
-        return mayLackStart && FirstEntryCheck.isMissing(key, stored.entries())
+        return mayLackStart && StoredState.lacksFirstEntry(key, stored.entries())
                 ? "its first entries are missing, and only later changes remain"
                 : null;
     }

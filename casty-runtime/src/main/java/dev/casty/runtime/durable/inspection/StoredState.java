@@ -105,6 +105,29 @@ public final class StoredState {
         }
     }
 
+    /**
+     * Returns whether an actor's entries lack their beginning, or false if they aren't an actor's. Sequence numbers can't
+     * show that, because they continue after a deletion. However, the first entry with fields always names the class.
+     */
+    public static boolean lacksFirstEntry(String key, List<Entry> entries) {
+        boolean isStandalone = key.startsWith("/");
+        if (!isStandalone && !key.startsWith("shared:/")) {
+            return false;
+        }
+        var state = new StoredState();
+        try {
+            for (var each : entries) {
+                var entry = isStandalone ? each : EntryConverter.convert(each, Layout.STANDALONE);
+                if (!state.add(entry.payload()).fields().isEmpty()) {
+                    return state.type().isEmpty();
+                }
+            }
+            return false;
+        } catch (CodecException | IndexOutOfBoundsException unreadable) {
+            return false; // the actor's activation reports it
+        }
+    }
+
     /** Formats a stored class name as inspectors show it. */
     public static String withoutPackage(String name) {
         return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
