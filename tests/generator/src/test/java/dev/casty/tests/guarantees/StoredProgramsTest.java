@@ -3,18 +3,20 @@ package dev.casty.tests.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
+import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Notation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the programs in the test resources. They are stored as text, because a seed changes its meaning with the
- * generator.
+ * Runs the programs in the test resources, each with its own version of the defaults and with the newest. They are
+ * stored as text, because a seed changes its meaning with the generator.
  */
 @Slow
 @Isolated("redirects Casty's log")
@@ -37,6 +39,10 @@ class StoredProgramsTest {
     void aProgramThatOnceFailedKeepsTheGuarantees(String name) throws IOException {
         var program = Notation.parse(Files.readString(RESOURCES.resolve(name + ".txt")));
 
-        assertThat(Checker.violations(program)).isEmpty();
+        for (var defaults : EnumSet.of(program.defaults(), Defaults.NEWEST)) {
+            assertThat(Checker.violations(program.withDefaults(defaults)))
+                    .as("the violations with %s", defaults)
+                    .isEmpty();
+        }
     }
 }

@@ -128,6 +128,10 @@ public record Program(
         return new Program(storage, defaults, seed, newArguments, actors, changed);
     }
 
+    public Program withDefaults(Defaults other) {
+        return new Program(storage, other, seed, newArguments, actors, actions);
+    }
+
     public Program on(Storage other) {
         return new Program(other, defaults, seed, newArguments, actors, actions);
     }

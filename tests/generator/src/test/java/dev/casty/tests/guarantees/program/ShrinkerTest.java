@@ -27,7 +27,7 @@ class ShrinkerTest {
         var shrunk = Shrinker.shrink(failing, each -> Notation.print(each).contains("Delete"), Duration.ofMinutes(1));
 
         assertThat(Notation.print(shrunk)).isEqualTo("""
-            Program(MEMORY, V2, 7, false, [], [
+            Program(MEMORY, V3, 7, false, [], [
                 Ask(0, "a", [Deliver("b", PLAIN, [Delete()])])
             ])
             """);
