@@ -36,10 +36,12 @@ abstract class Payment {
         book(ctx, id.forUndo(), operation + 1);
     }
 
-    @Step(when = "isTrial")
+    @Step(when = "isTrial", undo = "nothing")
     void giveUp() {
         throw new StepRefusedException("only a trial");
     }
+
+    void nothing() {}
 
     boolean isTrial() {
         return order.isTrial();

@@ -266,6 +266,24 @@ public final class Workload {
         return running.isEmpty();
     }
 
+    /**
+     * Skips the undo method of each saga that is stuck because its step timed out before it reached its transaction.
+     * The final states must then show that the step has had no effect.
+     *
+     * @param doubtsStep whether the actor with a name was reported as stuck for that reason
+     */
+    public void skipNeedlessRefunds(Bank bank, Predicate<String> doubtsStep) {
+        for (var each : payments) {
+            if (doubtsStep.test(Bank.PAYMENTS + "-" + each.number)
+                    && bank.payment(each.number)
+                            .filter(status -> status.phase() == SagaStatus.Phase.UNDOING)
+                            .isPresent()) {
+                each.status = Status.NOT_DONE;
+                ignoringFailures(() -> bank.skipStep(each.number));
+            }
+        }
+    }
+
     public long committed() {
         return history.stream().filter(each -> each.status == Status.DONE).count();
     }

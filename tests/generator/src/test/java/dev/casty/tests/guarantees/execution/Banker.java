@@ -3,6 +3,7 @@ package dev.casty.tests.guarantees.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.bank.Bank;
 import dev.casty.tests.guarantees.bank.Workload;
 import dev.casty.tests.guarantees.oracle.Oracle;
@@ -76,7 +77,7 @@ final class Banker {
     /** Waits until the sagas have ended, and no delivery of an account is pending. */
     private void settle(Trace trace) {
         long end = trace.end().millis() + MAX_WAIT_MILLIS;
-        for (long pause = 1_000; !workload.finishPayments(bank(), this::lacksReply); pause *= 2) {
+        for (long pause = 1_000; !finishPayments(); pause *= 2) {
             assertThat(recorder.now().millis())
                     .as(
                             "the time until the sagas have ended, which are %s and have been %s",
@@ -89,9 +90,20 @@ final class Banker {
         }
     }
 
-    private boolean lacksReply(String saga) {
+    /**
+     * Version 3 of the defaults doesn't judge a step by its body. If a step times out after a restart, it may therefore
+     * have done other work than its transaction, and the transaction of its undo method waits for an operator.
+     */
+    private boolean finishPayments() {
+        if (world.program().defaults() == Defaults.V3) {
+            workload.skipNeedlessRefunds(bank(), saga -> wasStuck(saga, "which may not have taken effect"));
+        }
+        return workload.finishPayments(bank(), saga -> wasStuck(saga, "NoReplyException"));
+    }
+
+    private boolean wasStuck(String saga, String cause) {
         return recorder.trace().all(Stuck.class).stream()
-                .anyMatch(each -> each.sender().equals(saga) && each.cause().contains("NoReplyException"));
+                .anyMatch(each -> each.sender().equals(saga) && each.cause().contains(cause));
     }
 
     private static void requireNothingHeld(ActorSystem node) {

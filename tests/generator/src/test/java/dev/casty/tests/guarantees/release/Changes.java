@@ -70,7 +70,8 @@ final class Changes {
         sources.replace(
                 "Purchase",
                 "@Await",
-                (release == Release.COMPATIBLE ? "@Retired " : "") + "@Step void reserve() {} $0");
+                (release == Release.COMPATIBLE ? "@Retired " : "")
+                        + "@Step(undo = \"release\") void reserve() {} void release() {} $0");
     }
 
     /** Adds a view, a field and a message's component, and renames a field and a step. */
@@ -129,7 +130,11 @@ final class Changes {
         sources.replace("Worker", "@OnStart", """
             record Changes(List<Integer> changes) {}
 
-            @Migrate(from = 1)
+            @Migrate(from = 1, sameMeaning = {
+                Deaf.class, DeferredInvocation.class, DeferredRequest.class, Exported.class, Happened.class,
+                Invocation.class, Published.class, Read.class, Reminder.class, Reply.class, Request.class,
+                Shipment.class, Signal.class, Tick.class
+            })
             static Changes negate(Changes old) {
                 return new Changes(old.changes().stream().map(each -> -each).toList());
             }
