@@ -122,7 +122,8 @@ record Source(Program program) {
 
                             record V1(%1$s) {}
                             record V2(%2$s) {}
-                            @Migrate(from = 1) static V2 migrate(V1 old) { return new V2(old.%3$s()%5$s); }
+                            @Migrate(from = 1, sameMeaning = {%7$s})
+                            static V2 migrate(V1 old) { return new V2(old.%3$s()%5$s); }
                         """
                         + (migration.hasRevert()
                                 ? "    @Revert(to = 1) static V1 revert(V2 state) { return new V1(state.%4$s()%6$s); }"
@@ -133,7 +134,15 @@ record Source(Program program) {
                         old,
                         name,
                         migration.scales() ? " * 100" : "",
-                        migration.scales() ? " / 100" : "");
+                        migration.scales() ? " / 100" : "",
+                        unchangedClasses());
+    }
+
+    /** A migration converts one field, so every message and event keeps its meaning. */
+    private String unchangedClasses() {
+        return program.declared.stream()
+                .map(each -> ", " + java(each) + ".class")
+                .collect(joining("", "Run.class", ""));
     }
 
     private String declaration(Type type) {

@@ -126,7 +126,8 @@ enum SourceChange {
         program.emitter.extraMembers = """
             record Before(%s int %s) {}
             record After(String %s) {}
-            @Migrate(from = 1) static After migrate(Before old) { return new After("" + old.%2$s()); }
+            @Migrate(from = 1, sameMeaning = {<Expire>.class, <Paid>.class, <Refunded>.class, <Bank>.<Charge>.class})
+            static After migrate(Before old) { return new After("" + old.%2$s()); }
             """.formatted(field.annotation, field.name, name);
         field.name = name;
         field.type = "String";

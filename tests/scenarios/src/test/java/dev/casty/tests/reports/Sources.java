@@ -83,7 +83,8 @@ final class Sources {
     private static final String MIGRATION = """
         record Euros(long balance) {}
         record Cents(long balance) {}
-        @Migrate(from = 1) static Cents toCents(Euros old) { return new Cents(old.balance() * 100); }
+        @Migrate(from = 1, sameMeaning = {Pay.class, Verify.class, Close.class, Forget.class, Read.class, Paid.class%s})
+        static Cents toCents(Euros old) { return new Cents(old.balance() * 100); }
         """;
 
     private static final String REVERSION = """
@@ -146,7 +147,7 @@ final class Sources {
         boolean migrates = release.unit() == 1;
         var members = eachField(Sources::field)
                 + when(release.has(Change.ADDS_EVENT_CLASS), REFUNDS)
-                + when(migrates, MIGRATION)
+                + when(migrates, migration())
                 + when(release.has(Change.MIGRATES_REVERSIBLY), REVERSION)
                 + (release.view() == null ? "" : view(release.view()));
         return ACCOUNT.replace(
@@ -162,6 +163,12 @@ final class Sources {
                 .replace("$COMPONENTS", eachField(each -> ", " + each.type().source + " " + each.name()))
                 .replace("$FIELDS", eachField(each -> ", " + each.name()))
                 .replace("$MEMBERS", members.indent(4));
+    }
+
+    /** Messages and events have cents in both releases. */
+    private String migration() {
+        return MIGRATION.formatted(eachField(each -> ", " + each.message() + ".class")
+                + when(release.has(Change.ADDS_EVENT_CLASS), ", Refund.class, Refunded.class"));
     }
 
     private String eachField(Function<Field, String> text) {
