@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SagaChangesTest {
     private static final String FIRST = "@Step(undo = \"back\") void first() { done += \"1\"; }";
     private static final String WAIT = "@Await void go(Go go) {}";
-    private static final String LAST = "@Step void last() { done += \"2\"; }";
+    private static final String LAST = "@Step(pointOfNoReturn = true) void last() { done += \"2\"; }";
     private static final String COMMANDS = """
         case "start" -> JobRef.of(system, words[1]).ask(new Job.Begin());
         case "go" -> JobRef.of(system, words[1]).ask(new Job.Go());
@@ -90,7 +90,7 @@ class SagaChangesTest {
 
         assertThat(compile(
                                 "@Retired(replacedBy = Retired.NOTHING) " + FIRST,
-                                "@Step void added() {}",
+                                "@Step(undo = \"back\") void added() {}",
                                 WAIT,
                                 "@StableName(\"last\") " + LAST.replace("last", "finish"))
                         .succeeded())

@@ -134,15 +134,16 @@ class SagaObligationsTest {
         });
     }
 
+    /** The step's {@code StepId} declares external work, so not even the refusal of its first attempt is trusted. */
     @Test
-    void aCallToAnExternalSystemIsUndoneIfItIsRefusedAfterALostResponse() {
+    void aRefusedCallToAnExternalSystemIsUndone() {
         for (var faults : List.of(List.of(Fault.REFUSE), List.of(Fault.LOSE_RESPONSE, Fault.REFUSE))) {
             Sales.simulate(sales -> {
                 sales.market().faults.addAll(faults);
 
                 assertThat(sales.place(Option.GATEWAY).reason()).isEqualTo("charge was refused: the offer has expired");
                 assertThat(sales.market().booked).isEmpty();
-                assertThat(sales.market().requests).hasSize(faults.size() == 1 ? 1 : 3);
+                assertThat(sales.market().requests).hasSize(faults.size() + 1).endsWith("sagas.sale-1/charge/undo");
             });
         }
     }
