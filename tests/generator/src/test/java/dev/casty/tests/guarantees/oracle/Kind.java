@@ -69,7 +69,7 @@ public enum Kind {
     CALLS_REPLAYED(5),
 
     STASHED_EFFECT_LOST(6),
-    /** An actor deleted its state with a delivery in its stash, and no dead letter was reported. */
+    /** An actor deleted its state with a delivery in its stash, and reported no dead letter or had unstashed it. */
     STASH_DROPPED_BY_DELETION(6),
     STASHED_EFFECT_HANDLED_TWICE(6),
     STASH_BLOCKS_CHANNEL(6),

@@ -1,14 +1,18 @@
 package dev.casty.tests.guarantees.oracle;
 
+import static java.util.stream.Collectors.toMap;
+
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation;
+import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Carried;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Checks that an effect keeps its destination, its value and its terms in every release (rules 16 and 17). */
@@ -59,8 +63,30 @@ final class Promises {
         return !history.isUnlimited(effect)
                 || mayLackReceiver && !effect.isNeverGivenUp()
                 || !history.attempts(effect, Result.REFUSED).isEmpty()
-                || (history.mayHave(effect, Result.STASHED) || awaitsReply(effect))
+                || (mayEndInStash(effect) || awaitsReply(effect))
                         && history.mayRun(effect.handler(), Command.Delete.class::isInstance);
+    }
+
+    /** Like a queued delivery, an unstashed one reaches the next incarnation, if that can be created for it. */
+    private boolean mayEndInStash(Effect effect) {
+        boolean outlivesDeletion = effect.isDelivery()
+                && !effect.isForExisting()
+                && effect.receiver().equals(Program.topLevel(effect.receiver()));
+        if (!history.mayHave(effect, Result.STASHED)) {
+            return false;
+        } else if (!outlivesDeletion) {
+            return true;
+        }
+        var attempts = history.all(Attempt.class).stream().collect(toMap(Attempt::id, each -> each));
+        return attempts.values().stream()
+                .filter(Attempt::deletes)
+                .flatMap(deletion -> Stream.iterate(deletion, Objects::nonNull, each -> attempts.get(each.parent()))
+                        .takeWhile(each -> !unstashes(each)))
+                .anyMatch(each -> each.effect() == effect.id() && each.result() == Result.STASHED);
+    }
+
+    private static boolean unstashes(Attempt attempt) {
+        return attempt.result() == Result.HANDLED && attempt.commands().contains(new Command.Unstash());
     }
 
     private static boolean awaitsReply(Effect effect) {

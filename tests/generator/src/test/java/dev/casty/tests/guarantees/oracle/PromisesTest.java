@@ -131,6 +131,20 @@ class PromisesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false,", "true, STASH_DROPPED_BY_DELETION"})
+    void aDeletionMayEndAStashedDeliveryButNotAnUnstashedOne(boolean unstashes, Kind expected) {
+        var delivery = commit(Command.Terms.COMPENSATION, new Command.Stash());
+        int head = trace.attempt(delivery, 0, Observation.Result.STASHED).id();
+        var first = unstashes ? new Command.Unstash() : new Command.Change();
+        trace.release(trace.request("b", head, first, new Command.Delete()).id());
+        trace.add(at -> new Observation.Warning(
+                at, "Delivery for /b may have been dead-lettered: it was stashed when the actor deleted its state"));
+        trace.settle();
+
+        assertViolation(0, expected);
+    }
+
+    @ParameterizedTest
     @CsvSource({"true,", "false, RECEIVER_CREATED"})
     void aDeliveryToAnExistingActorNeverCreatesIt(boolean exists, Kind expected) {
         int head = exists ? trace.request("b", 0).id() : 0;

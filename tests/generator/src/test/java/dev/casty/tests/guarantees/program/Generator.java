@@ -78,6 +78,9 @@ public final class Generator {
         var actors = generator.names.stream().map(generator::setup).toList();
         var actions = new CallGenerator(seed, generator.added).rewrite(generator.actions());
         var program = new Program(storage, Defaults.forSeed(seed), seed, newArguments, actors, actions);
+        if (generator.features.containsAll(List.of(Feature.STASH, Feature.DELETE))) {
+            program = new StashGenerator(seed).addTo(program);
+        }
         for (var feature : LAYERS) {
             program = generator.added.contains(feature) ? generator.add(feature, program) : program;
         }
