@@ -10,12 +10,10 @@ import java.util.TreeSet;
  * behavior's handler.
  */
 final class Behaviors {
-    private static final String SIGNATURE = "@On String change#(Change# message, " + Program.ACTOR + "Context ctx)";
-
     private Behaviors() {}
 
     static void withFields(Part part) {
-        part.moveToActor();
+        part.addContext();
         boolean isInner = part.variant("inner", "static").equals("inner");
         var container = Container.usual(part);
         var members = fields(container, Place.CONSTRUCTOR.modifier(part));
@@ -31,7 +29,7 @@ final class Behaviors {
     }
 
     static void irregular(Part part) {
-        part.moveToActor();
+        part.addContext();
         var kind = part.variant(
                 "anonymous subclass",
                 "named subclass",
@@ -82,7 +80,6 @@ final class Behaviors {
         Operations.addTo(part, container, "held#");
         part.operations("count# += n", "ctx.unbecome();", "ctx.unbecome();");
         part.show("count#");
-        part.signature = SIGNATURE;
         part.member("""
             %s {
                 int n = message.n();
@@ -90,7 +87,7 @@ final class Behaviors {
                 if (message.fails()) throw new IllegalStateException("%s");
                 return "idle";
             }\
-            """.formatted(SIGNATURE, create, Command.FAILURE));
+            """.formatted(part.signature, create, Command.FAILURE));
         part.handlerWrapper = handler -> {
             members.add(handler);
             return Layer.block(header + " implements Behavior", members);

@@ -1,11 +1,16 @@
 package dev.casty.tests.classes;
 
+import dev.casty.tests.fixtures.Defaults;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /** The seed and the features that determine a generated actor. */
 record Blueprint(long seed, List<Feature> features) {
+    /** The features that can move a holder into a superclass, which is also checked precompiled. */
+    private static final List<Feature> BASES =
+            List.of(Feature.ABSTRACT_BASE, Feature.PUBLIC_BASE, Feature.GENERIC_BASE);
+
     Blueprint {
         features = features.stream().distinct().sorted().toList();
     }
@@ -20,6 +25,35 @@ record Blueprint(long seed, List<Feature> features) {
         int risks = List.of(0, 0, 0, 1, 1, 1, 1, 2).get(random.nextInt(8));
         random.ints(risks, 0, risky.size()).forEach(each -> features.add(risky.get(each)));
         return new Blueprint(seed, List.copyOf(features));
+    }
+
+    /** Selects one or two holders and perhaps a clean feature, but no risky one, whose diagnostic would excuse all. */
+    static Blueprint withHolders(long seed) {
+        var random = new SplittableRandom(seed).split();
+        var holders = Feature.with(Feature.Risk.HELD);
+        var features = EnumSet.of(holders.get(Math.floorMod(seed, holders.size())));
+        if (random.nextInt(8) == 0) {
+            features.add(holders.get(random.nextInt(holders.size())));
+        }
+        // A behavior would leave the commands that release a holder unhandled.
+        var clean = Feature.with(Feature.Risk.CLEAN).stream()
+                .filter(each -> each != Feature.BEHAVIOR)
+                .toList();
+        switch (random.nextInt(4)) {
+            case 0 -> features.add(clean.get(random.nextInt(clean.size())));
+            case 1 -> features.add(BASES.get(random.nextInt(BASES.size())));
+            default -> {}
+        }
+        return new Blueprint(seed, List.copyOf(features));
+    }
+
+    /** Most seeds get version 3. */
+    Defaults defaults() {
+        return Defaults.V3.orOlder(seed);
+    }
+
+    boolean hasHolder() {
+        return features.stream().anyMatch(Feature::hasHolder);
     }
 
     List<Feature> riskyFeatures() {

@@ -3,38 +3,22 @@ package dev.casty.tests.classes;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 
+import dev.casty.tests.classes.Build.Batch;
 import dev.casty.tests.classes.Verdict.Kind;
 import dev.casty.tests.classes.Verdict.Violation;
-import dev.casty.tests.fixtures.Compiled;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Scratch;
-import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Compiles generated actors, and runs a {@link Comparison} for each that gets no diagnostic.
- *
- * <p>Many actors share one javac task. An error keeps javac from generating any class, so the actors without an error
- * are then compiled again.
- */
+/** Compiles generated actors, and runs a {@link Comparison} for each that no diagnostic excuses. */
 final class Checker {
-    private static final int BATCH_SIZE = 50;
-    private static final String NO_LIMIT = "1000000";
-
     private final Path scratch;
 
     Checker(Path scratch) {
@@ -43,15 +27,8 @@ final class Checker {
 
     /** Reports one verdict for each blueprint, in any order. */
     void check(List<Blueprint> blueprints, Consumer<Verdict> verdicts) throws IOException {
-        // This gathers the actors that get errors in a few batches, so that the others are compiled only once.
-        var sorted = blueprints.stream()
-                .sorted(Comparator.comparing(each -> each.riskyFeatures().toString()))
-                .toList();
-        for (var group : Defaults.V3.group(sorted, Blueprint::seed).values()) {
-            for (int i = 0; i < group.size(); i += BATCH_SIZE) {
-                var batch = group.subList(i, Math.min(group.size(), i + BATCH_SIZE));
-                checkBatch(batch.stream().map(Blueprint::write).toList(), List.of(), verdicts);
-            }
+        for (var batch : Build.batches(blueprints)) {
+            checkBatch(batch, List.of(), verdicts);
         }
     }
 
@@ -70,21 +47,16 @@ final class Checker {
         return smaller.isEmpty() ? violation : shrink(smaller.getFirst());
     }
 
-    /** Compiles only the actors' own classes if there is a library, which then has the rest. */
-    private void checkBatch(List<Program> programs, List<Path> library, Consumer<Verdict> verdicts) throws IOException {
-        if (programs.isEmpty()) {
-            return;
-        }
+    private void checkBatch(Batch batch, List<Path> library, Consumer<Verdict> verdicts) throws IOException {
         var folder = Files.createTempDirectory(scratch, "classes");
         try {
-            var compiled = compile(programs, library, folder);
-            if (compiled.succeeded()) {
-                var equal = run(programs, library, compiled, verdicts);
-                if (library.isEmpty()) {
-                    checkPrecompiled(equal, folder, verdicts);
-                }
-            } else {
-                retryWithoutErrors(programs, library, compiled, verdicts);
+            var build = Build.of(batch, library, folder);
+            build.crashes.forEach(verdicts);
+            build.rejected.forEach(
+                    each -> verdicts.accept(judge(each, build.diagnostics).orElseThrow()));
+            var equal = run(build, library, folder, verdicts);
+            if (library.isEmpty()) {
+                checkPrecompiled(new Batch(equal, batch.defaults()), folder, verdicts);
             }
         } finally {
             Scratch.delete(folder);
@@ -92,7 +64,7 @@ final class Checker {
     }
 
     /** An actor that equals the plain object must also do so if its superclasses come from another module. */
-    private void checkPrecompiled(List<Program> programs, Path classes, Consumer<Verdict> verdicts) throws IOException {
+    private void checkPrecompiled(Batch batch, Path classes, Consumer<Verdict> verdicts) throws IOException {
         try (var files = Files.walk(classes)) {
             for (var each : files.filter(file -> Files.isRegularFile(file)
                             && file.getFileName().toString().contains(Program.ACTOR))
@@ -100,10 +72,11 @@ final class Checker {
                 Files.delete(each);
             }
         }
-        var subclasses =
-                programs.stream().filter(each -> each.layers().size() > 1).toList();
+        var subclasses = batch.programs().stream()
+                .filter(each -> each.layers().size() > 1)
+                .toList();
 
-        checkBatch(subclasses, List.of(classes), verdict -> {
+        checkBatch(new Batch(subclasses, batch.defaults()), List.of(classes), verdict -> {
             if (verdict instanceof Violation found) {
                 var detail = found.kind() + ": " + found.detail();
                 verdicts.accept(new Violation(found.program(), Kind.WRONG_IF_PRECOMPILED, found.suspects(), detail));
@@ -111,36 +84,13 @@ final class Checker {
         });
     }
 
-    private static Compiled compile(List<Program> programs, List<Path> library, Path folder) {
-        var sources = new TreeMap<String, String>();
-        programs.forEach(each -> sources.putAll(each.sources()));
-        sources.keySet().removeIf(file -> !library.isEmpty() && !file.endsWith("/" + Program.ACTOR + ".java"));
-        var classPath = Stream.concat(
-                        library.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
-                .collect(joining(File.pathSeparator));
-        var defaults =
-                Defaults.V3.orOlder(programs.getFirst().blueprint().seed()).option();
-        try {
-            return Compiled.withCasty(
-                    folder, sources, defaults, "-cp", classPath, "-Xmaxerrs", NO_LIMIT, "-Xmaxwarns", NO_LIMIT);
-        } catch (RuntimeException e) {
-            var trace = new StringWriter();
-            e.printStackTrace(new PrintWriter(trace));
-            return new Compiled(false, trace.toString(), folder);
-        }
-    }
-
     /** Returns the actors that equal the plain object. */
-    private static List<Program> run(
-            List<Program> programs, List<Path> library, Compiled compiled, Consumer<Verdict> verdicts)
+    private static List<Program> run(Build build, List<Path> library, Path folder, Consumer<Verdict> verdicts)
             throws IOException {
-        var diagnostics = Diagnostic.parse(compiled.output());
-        var classPath = new ArrayList<>(List.of(compiled.folder().toUri().toURL()));
-        for (var each : library) {
-            classPath.add(each.toUri().toURL());
-        }
-        try (var loader = new URLClassLoader(classPath.toArray(URL[]::new), Checker.class.getClassLoader())) {
-            var all = programs.stream()
+        var diagnostics = build.diagnostics;
+        try (var loader =
+                Build.loader(Stream.concat(Stream.of(folder), library.stream()).toList())) {
+            var all = build.accepted.stream()
                     .map(each -> judge(each, library.isEmpty() ? diagnostics : withoutCautions(each, diagnostics))
                             .orElseGet(() -> Comparison.run(each, loader)))
                     .toList();
@@ -164,37 +114,12 @@ final class Checker {
                 .toList();
     }
 
-    private void retryWithoutErrors(
-            List<Program> programs, List<Path> library, Compiled compiled, Consumer<Verdict> verdicts)
-            throws IOException {
-        var diagnostics = Diagnostic.parse(compiled.output());
-        var errors = diagnostics.stream().filter(Diagnostic::isError).toList();
-        // An error from the processor ends the compilation early, which may cause errors in unrelated actors.
-        var coded = errors.stream().filter(each -> each.code().isPresent()).toList();
-        var decisive = coded.isEmpty() ? errors : coded;
-        var remaining = new ArrayList<Program>();
-        for (var program : programs) {
-            if (decisive.stream().anyMatch(each -> each.belongsTo(program))) {
-                verdicts.accept(judge(program, diagnostics).orElseThrow());
-            } else {
-                remaining.add(program);
-            }
-        }
-        if (remaining.size() < programs.size()) {
-            checkBatch(remaining, library, verdicts);
-        } else if (programs.size() == 1) {
-            verdicts.accept(new Violation(programs.getFirst(), Kind.PROCESSOR_CRASH, compiled.output()));
-        } else {
-            checkBatch(programs.subList(0, programs.size() / 2), library, verdicts);
-            checkBatch(programs.subList(programs.size() / 2, programs.size()), library, verdicts);
-        }
-    }
-
     /** Returns the verdict that the diagnostics imply, or nothing if the actor must be run. */
     private static Optional<Verdict> judge(Program program, List<Diagnostic> all) {
         var diagnostics = all.stream()
                 .filter(each -> each.belongsTo(program))
                 .filter(each -> each.isError() || (each.code().isPresent() && each.isInSourceOf(program)))
+                .filter(each -> each.isError() || !program.blueprint().hasHolder())
                 .toList();
         if (diagnostics.isEmpty()) {
             return Optional.empty();

@@ -12,6 +12,13 @@ import java.util.Optional;
 record Command(Part part, int operation, int n, boolean fails) {
     static final String FAILURE = "deliberate failure";
 
+    /** The name of the static method with which a message's class may create its instances. */
+    static final String FACTORY = "create";
+
+    static Command release(Part part) {
+        return new Command(part, Part.RELEASE, 0, false);
+    }
+
     static Command show(Part part) {
         return new Command(part, 0, 0, false);
     }
@@ -23,11 +30,18 @@ record Command(Part part, int operation, int n, boolean fails) {
                 .findFirst();
     }
 
-    /** Creates the message for an actor's class. Components beyond the usual ones are null. */
+    /** Creates the message for an actor's class. Without a factory, components beyond the usual ones are null. */
     Object message(Class<?> actor) throws ReflectiveOperationException {
         var type = handlerIn(actor).orElseThrow().getParameterTypes()[0];
         if (type.isSealed()) {
             type = type.getPermittedSubclasses()[n % type.getPermittedSubclasses().length];
+        }
+        var factory = Arrays.stream(type.getDeclaredMethods())
+                .filter(each -> each.getName().equals(FACTORY))
+                .findFirst();
+        if (factory.isPresent()) {
+            factory.get().setAccessible(true);
+            return factory.get().invoke(null, operation, n, fails);
         }
         var constructor = type.getDeclaredConstructors()[0];
         constructor.setAccessible(true);

@@ -8,35 +8,32 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.tests.classes.Verdict.Kind;
 import dev.casty.tests.classes.Verdict.Violation;
 import dev.casty.tests.patience.PatientSystem;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /** Sends the same random commands to an actor and to a {@link PlainObject}, while restarting the actor's system. */
 final class Comparison {
-    private static final int STARTS = 5;
-    private static final int MAX_COMMANDS_PER_PART = 12;
-    private static final int ARGUMENTS = 12;
     private static final Pattern FIELD = Pattern.compile("\\b(items|other|archive|view|value|total|held)\\d+\\b");
 
     private final Program program;
     private final Class<?> type;
     private final SnapshotJournal journal;
-    private final PlainObject plain;
-    private final SplittableRandom random;
     private final List<String> history = new ArrayList<>();
     private boolean hasRestarted;
 
-    private Comparison(Program program, Class<?> type, SnapshotJournal journal, SplittableRandom random)
-            throws ReflectiveOperationException {
+    private Comparison(Program program, Class<?> type, SnapshotJournal journal) {
         this.program = program;
         this.type = type;
         this.journal = journal;
-        this.random = random;
-        plain = new PlainObject(type);
     }
 
     /** Runs one comparison that recovers mostly from changes, and one that recovers mostly from snapshots. */
@@ -48,7 +45,9 @@ final class Comparison {
             int changes = 0;
             for (int threshold : List.of(SnapshotJournal.RARELY, SnapshotJournal.OFTEN)) {
                 var journal = new SnapshotJournal(threshold);
-                var violation = new Comparison(program, type, journal, random.split()).findViolation();
+                var script = Script.of(program.parts(), random.split());
+                var expected = PlainObject.run(type, script).iterator();
+                var violation = new Comparison(program, type, journal).findViolation(script, expected);
                 if (violation.isPresent()) {
                     return violation.get();
                 }
@@ -56,19 +55,36 @@ final class Comparison {
                 changes += journal.recoveredChanges.get();
             }
             return new Verdict.Equal(program, snapshots, changes);
-        } catch (ReflectiveOperationException e) {
+        } catch (Exception e) {
             throw new IllegalStateException(
                     "the plain object failed: " + program.blueprint() + "\n" + program.listing(), e);
         }
     }
 
-    private Optional<Violation> findViolation() throws ReflectiveOperationException {
-        for (int start = 0; start < STARTS; start++) {
+    /** Runs compiled actors whatever their warnings, and describes how each fails, if it does. */
+    static Map<Blueprint, String> failures(List<Blueprint> blueprints, Path classes) throws IOException {
+        var failures = new HashMap<Blueprint, String>();
+        for (var each : blueprints) {
+            // A loader for each actor keeps the memory bounded.
+            try (var loader = Build.loader(List.of(classes))) {
+                if (run(each.write(), loader) instanceof Violation violation) {
+                    failures.put(each, violation.report());
+                }
+            } catch (IllegalStateException | LinkageError e) {
+                failures.put(each, e + "\ncaused by " + causes(e));
+            }
+        }
+        return failures;
+    }
+
+    private Optional<Violation> findViolation(Script script, Iterator<String> expected)
+            throws ReflectiveOperationException {
+        for (var session : script.sessions()) {
             try (var system =
                     PatientSystem.builder().journal(journal).workers(1).build()) {
                 var ref = spawn(system);
-                for (var command : commands(start == STARTS - 1)) {
-                    var violation = compare(ref, command);
+                for (var command : session) {
+                    var violation = compare(ref, command, expected.next());
                     if (violation.isPresent()) {
                         return violation;
                     }
@@ -80,23 +96,6 @@ final class Comparison {
         return Optional.empty();
     }
 
-    /**
-     * Returns the commands between two restarts. They don't end by showing the state, because reading a collection may
-     * be what makes Casty notice a change.
-     */
-    private List<Command> commands(boolean isLast) {
-        var parts = program.parts();
-        var commands = new ArrayList<>(parts.stream().map(Command::show).toList());
-        int count = isLast ? 0 : random.nextInt(1, MAX_COMMANDS_PER_PART * parts.size());
-        int failing = random.nextInt(3 * count + 1);
-        for (int i = 0; i < count; i++) {
-            var part = parts.get(random.nextInt(parts.size()));
-            int operation = random.nextInt(part.operationCount());
-            commands.add(new Command(part, operation, random.nextInt(ARGUMENTS), i == failing));
-        }
-        return commands;
-    }
-
     private ActorRef spawn(ActorSystem system) throws ReflectiveOperationException {
         var arguments = Reflection.constructorArguments(type);
         var spec = Reflection.methods(type.getClassLoader().loadClass(type.getName() + "Ref"))
@@ -106,9 +105,9 @@ final class Comparison {
         return system.actor("subject", (ActorSpec<?>) spec.invoke(null, arguments));
     }
 
-    private Optional<Violation> compare(ActorRef ref, Command command) throws ReflectiveOperationException {
+    private Optional<Violation> compare(ActorRef ref, Command command, String expected)
+            throws ReflectiveOperationException {
         history.add(command.toString());
-        var expected = plain.apply(command);
         var message = command.message(type);
         var ask = Reflection.methods(ref.getClass())
                 .filter(each -> each.getName().equals("ask") && each.getParameterCount() == 1)
@@ -159,7 +158,7 @@ final class Comparison {
         return detail + "\nafter " + String.join(" ", history);
     }
 
-    private static String causes(InvocationTargetException wrapper) {
+    private static String causes(Throwable wrapper) {
         var causes = new ArrayList<String>();
         for (var each = wrapper.getCause(); each != null; each = each.getCause()) {
             causes.add(each.toString());

@@ -77,6 +77,20 @@ record Container(Class<?> declared, Class<?> implementation, Element key, Elemen
     /** The declared types whose edits Casty tracks, which makes them the most interesting. */
     private static final List<Class<?>> TRACKED = List.of(List.class, Set.class, Deque.class, Map.class);
 
+    /** The implementations that Casty may put behind a wrapper. */
+    private static final List<Class<?>> WRAPPED = List.of(
+            ArrayList.class,
+            ArrayList.class,
+            ArrayList.class,
+            LinkedList.class,
+            ArrayDeque.class,
+            HashSet.class,
+            LinkedHashSet.class,
+            TreeSet.class,
+            HashMap.class,
+            LinkedHashMap.class,
+            TreeMap.class);
+
     private static final List<Class<?>> SORTED =
             List.of(TreeSet.class, TreeMap.class, ConcurrentSkipListMap.class, PriorityQueue.class);
     private static final List<Class<?>> UNORDERED =
@@ -102,6 +116,26 @@ record Container(Class<?> declared, Class<?> implementation, Element key, Elemen
             case 2 -> of(part, Deque.class, ArrayDeque.class);
             default -> of(part, Map.class, part.oneIn(2) ? HashMap.class : LinkedHashMap.class);
         };
+    }
+
+    /** Chooses a type whose edits Casty can track, with elements of which two exceed the size that is written whole. */
+    static Container large(Part part) {
+        Class<?> declared = part.oneOf(List.of(
+                List.class, List.class, Map.class, Map.class, Set.class, Deque.class, Queue.class, Collection.class));
+        Class<?> implementation =
+                part.oneOf(WRAPPED.stream().filter(declared::isAssignableFrom).toList());
+        part.variant(declared.getSimpleName() + " = " + implementation.getSimpleName());
+        List<Element> elements;
+        if (implementation == TreeSet.class) {
+            elements = List.of(Element.LONG_STRING);
+        } else if (Set.class.isAssignableFrom(implementation)) {
+            elements = List.of(Element.LONG_STRING, Element.OFFER);
+        } else {
+            elements = List.of(Element.LONG_STRING, Element.LONG_STRING, Element.OFFER, Element.OFFER, Element.BASKET);
+        }
+        var element = part.oneOf(elements).declareIn(part);
+        part.variant(part.expand(element.type()));
+        return new Container(declared, implementation, declared == Map.class ? Element.STRING : element, element);
     }
 
     /** Chooses and declares element types that the implementation can hold. */

@@ -18,6 +18,19 @@ record Element(String type, String value, String mutation, String declaration) {
     static final Element ENUM =
             new Element("Color#", "Color#.values()[n % 5]", "", "~enum Color# { RED, GREEN, BLUE, CYAN, AMBER }");
 
+    /** Its type doesn't show whether it is mutable, but its values are not. */
+    static final Element OFFER = new Element(
+            "Offer#",
+            "new Offer#(\"s\" + n, List.of(\".\".repeat(300)))",
+            "",
+            "~record Offer#(String supplier, List<String> legs) {}");
+
+    static final Element BASKET = new Element(
+            "Basket#",
+            "new Basket#(n, new ArrayList<>(List.of(\".\".repeat(300))))",
+            "e.articles().add(\"a\" + n);",
+            "~record Basket#(int id, List<String> articles) {}");
+
     static final List<Element> COMPARABLE = List.of(
             STRING,
             LONG_STRING,
@@ -62,11 +75,7 @@ record Element(String type, String value, String mutation, String declaration) {
                     "new LinkedHashMap<String, List<Integer>>()",
                     "e.computeIfAbsent(\"k\" + n % 3, k -> new ArrayList<>()).add(n);",
                     ""),
-            new Element(
-                    "Basket#",
-                    "new Basket#(n, new ArrayList<>(List.of(\".\".repeat(300))))",
-                    "e.articles().add(\"a\" + n);",
-                    "~record Basket#(int id, List<String> articles) {}"));
+            BASKET);
 
     private static Element immutable(String type, String value) {
         return new Element(type, value, "", "");
@@ -79,7 +88,7 @@ record Element(String type, String value, String mutation, String declaration) {
 
     /** Qualifies the element types in a source text that is outside of the class that declares them. */
     static String qualify(String source, Layer owner) {
-        return source.replaceAll("\\b(Color|Item|Shape|Basket)#", owner.name() + ".$0");
+        return source.replaceAll("\\b(Color|Item|Shape|Basket|Offer)#", owner.name() + ".$0");
     }
 
     Element declareIn(Part part) {

@@ -55,12 +55,19 @@ enum Feature {
     STATIC_METHOD(Risk.CLEAN, Helpers::staticMethod),
 
     BEHAVIOR(Risk.CLEAN, Behaviors::withFields),
-    IRREGULAR_BEHAVIOR(Risk.RISKY, Behaviors::irregular);
+    IRREGULAR_BEHAVIOR(Risk.RISKY, Behaviors::irregular),
+
+    HELD_BY_LAMBDA(Risk.HELD, Holders::lambda),
+    HELD_BY_MESSAGE(Risk.HELD, Holders::message),
+    HELD_BY_STATIC_FIELD(Risk.HELD, Holders::staticField),
+    HELD_BY_RECORD(Risk.HELD, Holders::record);
 
     /** Whether Casty may answer a feature with a diagnostic. */
     enum Risk {
         CLEAN,
-        RISKY
+        RISKY,
+        /** It may get a warning, but must equal the plain object nonetheless. */
+        HELD
     }
 
     private final Risk risk;
@@ -77,6 +84,10 @@ enum Feature {
 
     boolean isRisky() {
         return risk == Risk.RISKY;
+    }
+
+    boolean hasHolder() {
+        return risk == Risk.HELD;
     }
 
     void write(Part part) {

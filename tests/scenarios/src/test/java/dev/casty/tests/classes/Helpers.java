@@ -50,7 +50,7 @@ final class Helpers {
         var kind = part.variant("inner class", "holds the actor", "takes the field from the actor");
         var container = Container.usual(part);
         Aliases.declareItems(part, container);
-        var owner = part.layer().name() + (part.layer().typeParameters.isEmpty() ? "" : "<?>");
+        var owner = part.layer().asOwner();
         var members = new ArrayList<String>();
         var target = switch (kind) {
             case "inner class" -> "items#";

@@ -37,6 +37,11 @@ final class Layer {
         return name + typeArguments;
     }
 
+    /** Returns the type of a parameter that accepts an instance of this class. */
+    String asOwner() {
+        return name + (typeParameters.isEmpty() ? "" : "<?>");
+    }
+
     String source(String superclass) {
         var body = new ArrayList<>(members);
         if (!constructorStatements.isEmpty()) {

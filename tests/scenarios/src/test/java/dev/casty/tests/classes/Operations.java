@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class Operations {
     private static final int CHOSEN = 3;
-    private static final String TEST = "Math.floorMod(e.toString().hashCode(), 4) == n % 4";
+    static final String TEST = "Math.floorMod(e.toString().hashCode(), 4) == n % 4";
 
     private Operations() {}
 

@@ -1,8 +1,10 @@
 package dev.casty.tests.classes;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,9 +18,20 @@ final class Part {
     /** The components of every message. The handler throws after the operation if {@code fails} is set. */
     static final String COMPONENTS = "int operation, int n, boolean fails";
 
+    static final String CONTEXT = Program.ACTOR + "Context ctx";
+
+    /** The number of the operation that runs {@link #release}. */
+    static final int RELEASE = -1;
+
     String message = "~record Change#(" + COMPONENTS + ") {}";
     String signature = "@On ~String change#(Change# message)";
     String result = "reply";
+
+    /** The statements that drop the references which no restart can preserve, or an empty string if there are none. */
+    String release = "";
+
+    /** Whether a callback or a message to the actor itself may still be queued when the handler replies. */
+    boolean leavesWork;
 
     /** Turns the text of the handler into the member that is added to the class. */
     UnaryOperator<String> handlerWrapper = UnaryOperator.identity();
@@ -68,6 +81,16 @@ final class Part {
     /** Continues in the actor's own class. */
     void moveToActor() {
         layer = program.actor();
+    }
+
+    /** Gives the handler the parameter {@code ctx}, and continues in the actor's own class, whose context that is. */
+    void addContext() {
+        moveToActor();
+        signature = "@On String change#(Change# message, " + CONTEXT + ")";
+    }
+
+    boolean hasContext() {
+        return signature.contains(CONTEXT);
     }
 
     /** Continues in a new superclass of the actor. */
@@ -131,17 +154,32 @@ final class Part {
         operations.addAll(added);
     }
 
+    /** Returns an operation as statements, which discard its value if it has one. */
+    static String asStatement(String operation) {
+        return isStatement(operation) ? operation : "Object ignored = " + operation + ";";
+    }
+
+    private static boolean isStatement(String operation) {
+        return operation.endsWith(";") || operation.endsWith("}");
+    }
+
     void show(String... expressions) {
         shown.addAll(List.of(expressions));
     }
 
     /** Returns the handler, with the operations that have been added so far. */
     String handler() {
+        // An operation is repeated to make it more frequent, but each copy of its code would slow down the compiler.
+        var numbers = new LinkedHashMap<String, StringJoiner>();
+        for (int i = 0; i < operations.size(); i++) {
+            numbers.computeIfAbsent(operations.get(i), each -> new StringJoiner(", "))
+                    .add(String.valueOf(i + 1));
+        }
         var cases = new ArrayList<String>();
-        for (var each : operations) {
-            boolean isStatement = each.endsWith(";") || each.endsWith("}");
-            cases.add("case " + (cases.size() + 1) + " -> "
-                    + (isStatement ? "{ " + each + " yield \"done\"; }" : "\"\" + (" + each + ");"));
+        numbers.forEach((each, labels) -> cases.add("case " + labels + " -> "
+                + (isStatement(each) ? "{ " + each + " yield \"done\"; }" : "\"\" + (" + each + ");")));
+        if (!release.isEmpty()) {
+            cases.add("case " + RELEASE + " -> { " + release + " yield \"released\"; }");
         }
         cases.add("default -> \"\" + " + String.join(" + \" \" + ", shown) + ";");
         var body = new ArrayList<>(prologue);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Counts verdicts by diagnostic, by kind of violation and by risky feature. */
+/** Counts verdicts by diagnostic, by kind of violation and by risky feature or holder. */
 final class Tally implements Consumer<Verdict> {
     final List<Violation> violations = new ArrayList<>();
     int equal;
@@ -39,9 +39,11 @@ final class Tally implements Consumer<Verdict> {
                 yield violation.kind().name();
             }
         };
-        var risky = verdict.program().blueprint().riskyFeatures();
-        if (risky.size() < 2) {
-            var name = risky.isEmpty() ? "none" : risky.getFirst().name();
+        var special = verdict.program().blueprint().features().stream()
+                .filter(each -> each.isRisky() || each.hasHolder())
+                .toList();
+        if (special.size() < 2) {
+            var name = special.isEmpty() ? "none" : special.getFirst().name();
             features.computeIfAbsent(name, key -> new TreeMap<>()).merge(outcome, 1, Integer::sum);
         }
     }
@@ -53,7 +55,7 @@ final class Tally implements Consumer<Verdict> {
             The equal ones recovered %d snapshots and %d changes.
             Rejected, by diagnostic:
             %sViolations, by kind:
-            %sClasses with at most one risky feature, by that feature:
+            %sClasses with at most one risky feature or holder, by that feature:
             %s\
             """.formatted(
                         equal + rejected + violations.size(),
