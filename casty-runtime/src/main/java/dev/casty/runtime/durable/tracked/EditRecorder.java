@@ -123,6 +123,9 @@ public final class EditRecorder implements Recorder {
         var own = withoutForeignWrapper(deque);
         var wrapper =
                 own == null || !isTrackable(own) ? own : wrapOnce(own, each -> new TrackedDeque<>(each, element, this));
+        if (wrapper instanceof TrackedLinkedList<E> linked) {
+            linked.restrictToDequeEdits();
+        }
         hasForeignCodec = hasOtherCodec(wrapper, element);
         return wrapper;
     }
@@ -132,15 +135,14 @@ public final class EditRecorder implements Recorder {
     @SuppressWarnings("unchecked") // the field is declared as an interface that the wrapper implements too
     public <E extends @Nullable Object, C extends Collection<E>> @Nullable C collection(
             @Nullable C other, Codec<E> element) {
-        if (other instanceof Deque) {
-            var deque = (Deque<E>) other;
-            if (deque.getClass() == LinkedList.class) {
-                deque = wrapOnce(deque, each -> new TrackedLinkedList<>((LinkedList<E>) each, element, this));
+        if (other instanceof List) {
+            var list = (List<E>) other;
+            if (list.getClass() == LinkedList.class) {
+                list = wrapOnce(list, each -> new TrackedLinkedList<>((LinkedList<E>) each, element, this));
             }
-            return (C) deque(deque, element);
+            return (C) list(list, element);
         }
-
-        return other instanceof List ? (C) list((List<E>) other, element) : other;
+        return other instanceof Deque ? (C) deque((Deque<E>) other, element) : other;
     }
 
     /** Replaces a wrapper with its delegate if its log is not this actor's. */

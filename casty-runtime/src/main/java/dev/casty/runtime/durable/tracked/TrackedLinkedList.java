@@ -16,12 +16,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A tracked {@code LinkedList}, which is both a list and a deque. It may end up in a field that is recovered as a deque,
- * so after an edit that a {@link TrackedDeque} can't replay, the whole list is written.
- */
+/** A tracked {@code LinkedList}, which is both a list and a deque. */
 @SuppressWarnings({"serial", "JdkObsolete", "NonApiType"}) // serialized as its delegate, whose class the user chose
 class TrackedLinkedList<E> extends TrackedRootList<E> implements ListDeque<E>, Serializable {
+    private boolean isReplayedAsDeque;
 
     TrackedLinkedList(LinkedList<E> delegate, Codec<E> codec, @Nullable Recorder owner) {
         super(delegate, codec, owner);
@@ -33,9 +31,20 @@ class TrackedLinkedList<E> extends TrackedRootList<E> implements ListDeque<E>, S
         edits().overflow();
     }
 
+    /**
+     * Called for a field that is declared as a {@code Deque}, whose edits a {@link TrackedDeque} replays. After any other
+     * edit, the whole list is written.
+     */
+    void restrictToDequeEdits() {
+        if (!isReplayedAsDeque && isEdited()) {
+            recordUnknownChange();
+        }
+        isReplayedAsDeque = true;
+    }
+
     @Override
     void record(IndexedEdit<E> edit) {
-        if (isDequeEdit(edit)) {
+        if (!isReplayedAsDeque || isDequeEdit(edit)) {
             super.record(edit);
         } else {
             recordUnknownChange();

@@ -117,8 +117,17 @@ class WrapperInterfacesTest {
     }
 
     @Test
-    void theEditsOfALinkedListReplayOnAnyDeque() {
-        Deque<Integer> queue = Calls.cast(wrap(new LinkedList<>(List.of(1, 2, 3))));
+    void aQueueThatIsALinkedListLogsTheEditsOfAList() {
+        List<Integer> queue = Calls.cast(wrap(new LinkedList<>(List.of(1, 2, 3))));
+
+        queue.set(1, 9);
+
+        assertThat(EditBytes.written(wrap(queue))).containsExactly(0x93, 2, 1, 9);
+    }
+
+    @Test
+    void theEditsOfALinkedListInADequeFieldReplayOnAnyDeque() {
+        Deque<Integer> queue = Calls.cast(recorder.deque(Calls.cast(wrap(new LinkedList<>(List.of(1, 2, 3)))), ANY));
         var replica = TrackedCollection.ofDeque(new ArrayDeque<>(queue), Codecs.INTEGER);
 
         queue.push(0);
