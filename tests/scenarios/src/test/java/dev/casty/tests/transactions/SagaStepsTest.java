@@ -77,12 +77,18 @@ class SagaStepsTest {
         });
     }
 
+    /** The step's {@code StepId} declares a request to a service, which an aborted transaction doesn't disprove. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aTransactionThatAlwaysAbortsIsGivenUpAtTheTimeout(boolean isDelegated) {
+    void aTransactionThatKeepsAbortingIsRetriedBeyondTheTimeout(boolean isDelegated) {
         Deployment.simulated(1, app -> {
             order(app, isDelegated, 100, Fault.IN_BLOCK);
-            app.sleep().accept(Duration.ofSeconds(10));
+            app.sleep().accept(Duration.ofMinutes(5));
+            assertThat(phase(app)).isEqualTo(Phase.RUNNING);
+            assertThat(app.system().health().toString()).contains("stuck");
+
+            removeFault();
+            app.sleep().accept(Duration.ofMinutes(10));
 
             assertThat(phase(app)).isEqualTo(Phase.UNDONE);
             assertThat(app.balances(1, 2)).containsExactly(100L, SHOP);
