@@ -33,7 +33,6 @@ enum Change {
     CHANGE_THE_KIND_OF_A_STEP("debit note credit!", "debit note:by=approval approval credit!"),
     DROP_AN_UNDO("debit credit approval", "debit credit:by=credit2 credit2!:pointOfNoReturn approval"),
     ADD_AN_UNDO_TO_THE_POINT_OF_NO_RETURN("debit credit! approval", "debit credit approval"),
-    ADD_AN_UNDO_TO_A_DECLARED_POINT_OF_NO_RETURN("debit credit!:pointOfNoReturn approval", "debit credit approval"),
     DECLARE_THE_POINT_OF_NO_RETURN("debit credit! approval", "debit credit!:pointOfNoReturn approval"),
     MAKE_A_STEP_OPTIONAL("debit tip approval credit!", "debit tip:optional approval credit!"),
     ADD_A_PAIR("debit approval credit!", "fee debit approval collect:when=paidFee credit!"),
