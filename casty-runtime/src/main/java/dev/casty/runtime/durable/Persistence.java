@@ -15,6 +15,7 @@ import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.runtime.storage.tenure.TenureGuard;
 import dev.casty.spi.Restored;
+import dev.casty.spi.SagaActor;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -313,6 +314,15 @@ public final class Persistence {
         var current = state.tracker();
         if (current != null && !current.hasBaselines()) {
             current.tryToKeepBaselines(instance);
+        }
+    }
+
+    /** See {@link StateTracker#wrapAssigned}. A saga's message may run any of its steps. */
+    void wrapAssigned(@Nullable Object message) {
+        var current = state.tracker();
+        if (current != null) {
+            var instance = actor.instance();
+            current.wrapAssigned(instance, instance instanceof SagaActor ? null : message);
         }
     }
 

@@ -113,11 +113,14 @@ public final class Turn {
         if (!isHeld) {
             prepareIfMarked();
             begin();
+        } else {
+            persistence.wrapAssigned(null); // a start hook may have run in the same turn
         }
         // Asked first, because the work that a failing handler starts itself is undone either way.
         boolean protectsWork = !isHeld && input.way().isRetried() && actor.hasWorkToProtect();
         var ending = asIntended(actor.invoke(input));
         try {
+            persistence.wrapAssigned(actor.current());
             ending = isHeld ? ending : checked(input, ending);
             end(input, ending, protectsWork);
         } catch (Throwable e) { // from a codec, or from a @SaveState, @LoadState or @View method

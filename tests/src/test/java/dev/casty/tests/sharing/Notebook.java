@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Notebook {
     record Adopt(List<String> lines) {}
 
+    record ClearIf(boolean isWanted) {}
+
     record Add(String line) {}
 
     record AddAndRefuse(String line) {}
@@ -55,6 +57,13 @@ final class Notebook {
     @On
     void adopt(Adopt order) {
         shared = order.lines();
+    }
+
+    @On
+    void clearIf(ClearIf order) {
+        if (order.isWanted()) {
+            shared = new ArrayList<>();
+        }
     }
 
     @On

@@ -66,6 +66,22 @@ class SharedCollectionsTest {
     }
 
     @Test
+    void aListThatOneAskOfATransactionCreatesAndTheNextOneSharesIsStillTracked() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var notebook = notebook(sim);
+            sim.system().transaction(notebook).run(tx -> {
+                notebook.within(tx).ask(new Notebook.RestartOwn());
+                notebook.within(tx).ask(new Notebook.KeepOwn());
+            });
+
+            notebook.ask(new Notebook.AddToKept("late"));
+            sim.crash();
+
+            assertThat(notebook(sim).ask(new Notebook.ReadOwn())).endsWith("late");
+        });
+    }
+
+    @Test
     void onlyASharedListLosesItsWrapperAndOnlyUntilItIsRecovered() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             assertThat(notebook(sim).ask(new Notebook.GetWrapped())).isEqualTo(new Notebook.Wrapped(true, true));
@@ -76,6 +92,30 @@ class SharedCollectionsTest {
 
             sim.crash();
             assertThat(notebook(sim).ask(new Notebook.GetWrapped())).isEqualTo(new Notebook.Wrapped(true, true));
+        });
+    }
+
+    @Test
+    void aNewListIsWrappedAlthoughAnotherHandlerOfItsFieldShares() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            notebook(sim).ask(new Notebook.Adopt(new ArrayList<>(LINES)));
+
+            notebook(sim).ask(new Notebook.ClearIf(true));
+
+            assertThat(notebook(sim).ask(new Notebook.GetWrapped()).shared()).isTrue();
+        });
+    }
+
+    @Test
+    void aSharedListIsNotTakenForThatOfALaterAskInItsTransaction() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var notebook = notebook(sim);
+            sim.system().transaction(notebook).run(tx -> {
+                notebook.within(tx).ask(new Notebook.Adopt(new ArrayList<>(LINES)));
+                notebook.within(tx).ask(new Notebook.ClearIf(false));
+            });
+
+            assertThat(notebook.ask(new Notebook.GetWrapped()).shared()).isFalse();
         });
     }
 

@@ -3,6 +3,8 @@ package dev.casty.runtime.classfile.escape;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds out from an actor's class files whether a field has its collection to itself.
@@ -47,13 +49,30 @@ public final class EscapeAnalysis {
 
     /** Whether nothing else can reach a collection that a handler, a hook or a callback has assigned to a field. */
     public boolean isPrivateAfterHandler(String field) {
+        return isPrivateAfter(any -> true, field);
+    }
+
+    /** Like {@link #isPrivateAfterHandler}, for the methods that can take an instance of a class. */
+    public boolean isPrivateAfterHandlerOf(Class<?> message, String field) {
+        var types = supertypesOf(message).map(Class::descriptorString).collect(Collectors.toSet());
+        return isPrivateAfter(each -> each.operandTypes().stream().anyMatch(types::contains), field);
+    }
+
+    private static Stream<Class<?>> supertypesOf(Class<?> type) {
+        var direct = Stream.concat(Stream.<Class<?>>ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(EscapeAnalysis::supertypesOf));
+    }
+
+    private boolean isPrivateAfter(Predicate<Method> mayHaveRun, String field) {
         var summaries = new Summaries(code, field);
-        var others = code.methods().filter(Predicate.not(this::constructsActor)).toList();
-        var effects = summaries.ofEntryPoints(others);
+        var handlers =
+                code.methods().filter(Predicate.not(this::constructsActor)).toList();
+        var effects =
+                summaries.ofEntryPoints(handlers.stream().filter(mayHaveRun).toList());
         // Without any such assignment, a replaced collection is the work of code that the analysis hasn't found.
         return !effects.assigned().isEmpty()
                 && !effects.assignsShared()
-                && !effects.leaksActor()
+                && !summaries.ofEntryPoints(handlers).leaksActor()
                 && !summaries.ofEntryPoints(constructors()).leaksActor();
     }
 

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  */
 final class JdkCalls {
     private static final String COLLECTIONS_PACKAGE = "java/util/";
+    private static final String SUPPLIER = "Ljava/util/function/Supplier;";
 
     private static final Pattern COLLECTION_TYPE =
             Pattern.compile("Ljava/(lang/Iterable|util/\\w*(Collection|List|Set|Map|Queue|Deque));");
@@ -41,9 +42,9 @@ final class JdkCalls {
     private static final Pattern RETURNS_NEW =
             Pattern.compile("java/util/EnumSet\\.(\\w*Of|of|range)" + "|java/util/\\w*Hash(Map|Set)\\.new\\w+");
 
-    /** A collector stands for the collection that it creates. */
+    /** A collector stands for the collection that it creates, or that its supplier does. */
     private static final Pattern COLLECTS_INTO_NEW =
-            Pattern.compile("java/util/stream/Collectors\\.(to(Unmodifiable)?(List|Set|Map)|groupingBy)");
+            Pattern.compile("java/util/stream/Collectors\\.(to(Unmodifiable)?(List|Set|Map|Collection)|groupingBy)");
 
     private static final Pattern RETURNS_ARGUMENT =
             Pattern.compile("java/util/Objects\\.requireNonNull|java/util/stream/Stream\\.collect");
@@ -56,6 +57,10 @@ final class JdkCalls {
 
     static boolean isInCollectionsPackage(String type) {
         return type.startsWith(COLLECTIONS_PACKAGE);
+    }
+
+    static boolean createsCollection(MethodRef method) {
+        return method.isConstructor() && isCollection(Descriptors.ofClass(method.owner()));
     }
 
     static boolean isCollection(String type) {
@@ -85,7 +90,9 @@ final class JdkCalls {
     }
 
     private static boolean forgets(String name, String type) {
-        if (type.startsWith("Ljava/util/function/")) {
+        if (type.equals(SUPPLIER) && COLLECTS_INTO_NEW.matcher(name).matches()) {
+            return true;
+        } else if (type.startsWith("Ljava/util/function/")) {
             return FORGETS_FUNCTION.matcher(name).matches();
         }
         return type.equals("Ljava/util/stream/Collector;")
@@ -96,12 +103,13 @@ final class JdkCalls {
     }
 
     private static Origins result(String name, String descriptor, int firstArgument) {
-        boolean hasSupplier = descriptor.contains("Ljava/util/function/Supplier;");
         if (RETURNS_UNMODIFIABLE.matcher(name).matches()) {
             return NONE;
-        } else if (RETURNS_NEW.matcher(name).matches()
-                || (COLLECTS_INTO_NEW.matcher(name).matches() && !hasSupplier)) {
+        } else if (RETURNS_NEW.matcher(name).matches()) {
             return CREATED;
+        } else if (COLLECTS_INTO_NEW.matcher(name).matches()) {
+            int supplier = Descriptors.parameterSlots(descriptor).indexOf(SUPPLIER);
+            return supplier < 0 ? CREATED : Origins.operand(supplier);
         } else if (RETURNS_ARGUMENT.matcher(name).matches()) {
             return Origins.operand(firstArgument);
         }

@@ -198,6 +198,10 @@ final class MethodFlow {
      */
     private void capture(int offset, Lambda lambda, Frame frame) {
         var captured = frame.pop(Descriptors.parameterSlots(lambda.descriptor()).size());
+        if (captured.isEmpty() && JdkCalls.createsCollection(lambda.body().method())) {
+            frame.push(site(offset, CREATED), 1); // such as ArrayList::new, which stands for its results
+            return;
+        }
         var operands = new ArrayList<>(captured);
         if (lambda.body().method().isConstructor()) {
             operands.addFirst(UNKNOWN);

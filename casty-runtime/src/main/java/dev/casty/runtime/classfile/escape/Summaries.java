@@ -29,6 +29,9 @@ final class Summaries {
 
     private static final Summary OPAQUE = new Summary(OPERANDS, NONE, UNKNOWN);
 
+    /** These only format their arguments. */
+    private static final Set<String> LOGGERS = Set.of("org/slf4j/Logger", "org/apache/logging/log4j/Logger");
+
     private final ActorCode code;
     private final String field;
 
@@ -136,6 +139,9 @@ final class Summaries {
         var owner = call.method().owner();
         if (JdkCalls.isJdk(owner)) {
             return JdkCalls.of(call);
+        }
+        if (LOGGERS.contains(owner)) {
+            return new Summary(NONE, NONE, UNKNOWN);
         }
         // An inherited or default method of the actor, whose code is among the callbacks.
         boolean keepsReceiver = call.dispatch() != Dispatch.STATIC && code.isActorType(Descriptors.ofClass(owner));

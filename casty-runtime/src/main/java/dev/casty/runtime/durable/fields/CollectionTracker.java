@@ -54,6 +54,9 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** The value of the field at the last commit. */
     private @Nullable Object collection;
 
+    /** A collection that has been assigned since, and that must not be wrapped. */
+    private @Nullable Object shared;
+
     private @Nullable Elements baseline;
     private short retainedChanges;
 
@@ -104,15 +107,33 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         return type.recorded(actor, field, FieldAccess.READ);
     }
 
-    /** Returns the value of the field, after wrapping a collection that a handler has assigned and kept private. */
-    @Nullable
-    Object current(A actor) {
+    /** Returns the value of the field, after wrapping a collection that has been assigned and kept private. */
+    private @Nullable Object current(A actor) {
         var value = value(actor);
-        boolean mayWrap = recorder.owns(value)
-                || value != collection
-                        && canWrap(value)
-                        && (isUnmodifiable(value) || PrivateCollections.isFromHandlerPrivate(type, field));
-        return mayWrap && isWrappable ? type.recorded(actor, field, recorder) : value;
+        if (value != collection) {
+            wrapAssigned(actor, null);
+            value = value(actor);
+        }
+        return isWrappable && recorder.owns(value) ? type.recorded(actor, field, recorder) : value;
+    }
+
+    /** Whether the field has a collection that {@link #wrapAssigned} has yet to decide on. */
+    boolean hasAssigned(A actor) {
+        var value = value(actor);
+        return value != collection && value != shared && canWrap(value);
+    }
+
+    /** Takes the message if only its handler can have assigned the field since the last call, and otherwise null. */
+    void wrapAssigned(A actor, @Nullable Object message) {
+        if (!hasAssigned(actor)) {
+            return;
+        }
+        var value = value(actor);
+        if (isUnmodifiable(value) || PrivateCollections.isFromHandlerPrivate(type, field, message)) {
+            type.recorded(actor, field, recorder);
+        } else {
+            shared = value;
+        }
     }
 
     /**
@@ -269,6 +290,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     private void moveTo(@Nullable Object current) {
         refillsInPlace &= collection == null || current == collection;
         collection = current;
+        shared = null;
         hasForeignCodec = recorder.hasForeignCodec();
     }
 

@@ -9,9 +9,11 @@ import dev.casty.spi.StateType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,14 +28,33 @@ final class PrivateCollections {
 
     private static final ClassValue<IntPredicate> FROM_HANDLER = verdicts(EscapeAnalysis::isPrivateAfterHandler, false);
 
+    /** By the name of the message's class, which unlike the class itself doesn't keep a class loader alive. */
+    private static final ClassValue<Map<String, IntPredicate>> FROM_MESSAGE = new ClassValue<>() {
+        @Override
+        protected Map<String, IntPredicate> computeValue(Class<?> stateType) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
     private PrivateCollections() {}
 
     static boolean isFromConstructorPrivate(StateType<?> type, int field) {
         return FROM_CONSTRUCTOR.get(type.getClass()).test(field);
     }
 
-    static boolean isFromHandlerPrivate(StateType<?> type, int field) {
-        return FROM_HANDLER.get(type.getClass()).test(field);
+    /** With a message, only its handlers count. Otherwise all handlers, hooks and callbacks do. */
+    static boolean isFromHandlerPrivate(StateType<?> type, int field, @Nullable Object message) {
+        return FROM_HANDLER.get(type.getClass()).test(field)
+                || message != null
+                        && fromMessage(type.getClass(), message.getClass()).test(field);
+    }
+
+    private static IntPredicate fromMessage(Class<?> stateType, Class<?> message) {
+        BiPredicate<EscapeAnalysis, String> isPrivate =
+                (analysis, field) -> analysis.isPrivateAfterHandlerOf(message, field);
+        return FROM_MESSAGE
+                .get(stateType)
+                .computeIfAbsent(message.getName(), any -> verdict(stateType, isPrivate, false));
     }
 
     private static ClassValue<IntPredicate> verdicts(
@@ -41,18 +62,20 @@ final class PrivateCollections {
         return new ClassValue<>() {
             @Override
             protected IntPredicate computeValue(Class<?> stateType) {
-                try {
-                    return analyze(stateType, isPrivate).orElse(any -> withoutClassFiles);
-                } catch (RuntimeException e) {
-                    LoggerFactory.getLogger(PrivateCollections.class)
-                            .debug(
-                                    "The code behind {} can't be analyzed, so its collections are compared",
-                                    stateType,
-                                    e);
-                    return any -> false;
-                }
+                return verdict(stateType, isPrivate, withoutClassFiles);
             }
         };
+    }
+
+    private static IntPredicate verdict(
+            Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate, boolean withoutClassFiles) {
+        try {
+            return analyze(stateType, isPrivate).orElse(any -> withoutClassFiles);
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(PrivateCollections.class)
+                    .debug("The code behind {} can't be analyzed, so its collections are compared", stateType, e);
+            return any -> false;
+        }
     }
 
     private static Optional<IntPredicate> analyze(Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate) {

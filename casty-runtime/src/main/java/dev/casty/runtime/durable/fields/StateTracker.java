@@ -165,6 +165,20 @@ public final class StateTracker<A> {
         return detector.changes(actor, stack, pending, ignoresReceipts);
     }
 
+    /**
+     * Wraps the new collections that nothing else can reach, before the next handler can share them.
+     *
+     * @param message the message whose handler has just returned, or null if other code may have assigned the fields
+     */
+    public void wrapAssigned(A actor, @Nullable Object message) {
+        for (int field = 0; field < state.fields.size(); field++) {
+            if (state.fields.get(field) instanceof CollectionTracker<A> collection) {
+                collection.wrapAssigned(actor, message);
+            }
+        }
+        state.recorder.reset();
+    }
+
     /** Whether a field or the behavior stack differs from the baseline, which stays. */
     public boolean hasChangedFields(A actor, List<Behavior> stack) {
         return state.fields.stream().anyMatch(each -> each.change(actor) != null)

@@ -3,8 +3,6 @@ package dev.casty.runtime.durable.fields;
 import dev.casty.Behavior;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateDelta;
-import dev.casty.runtime.durable.tracked.TrackedCollection;
-import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +18,7 @@ record UncommittedChanges<A>(TrackedState<A> state) {
         try {
             var changes = new @Nullable FieldChange[state.fields.size()];
             for (var each : state.fields) {
-                changes[each.field] = lacksWrapper(actor, each.field) ? each.encodeFully(actor) : each.change(actor);
+                changes[each.field] = awaitsWrapper(actor, each) ? each.encodeFully(actor) : each.change(actor);
             }
             return state.encode(new StateDelta(changes, state.encodeIfChanged(stack), false, false, null));
         } catch (RuntimeException e) { // from a codec, or from a @SaveState method
@@ -29,8 +27,7 @@ record UncommittedChanges<A>(TrackedState<A> state) {
     }
 
     /** Change detection would wrap such a collection, while the handler may go on changing it through a local variable. */
-    private boolean lacksWrapper(A actor, int field) {
-        return state.type.isWrappable(field)
-                && !(FieldContents.of(state.type, actor, field).collection() instanceof TrackedCollection);
+    private boolean awaitsWrapper(A actor, FieldTracker<A> field) {
+        return field instanceof CollectionTracker<A> collection && collection.hasAssigned(actor);
     }
 }

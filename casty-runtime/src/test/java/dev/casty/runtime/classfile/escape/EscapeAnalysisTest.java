@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.Logger;
 
 /** Each nested class stands for an actor, whose field {@code items} is analyzed. None of their code is run. */
 class EscapeAnalysisTest {
@@ -28,6 +29,7 @@ class EscapeAnalysisTest {
                 LeaksOnlyTheWrapper.class,
                 LeaksOnlyCopies.class,
                 Collects.class,
+                Logs.class,
                 CallsFactory.class,
                 HasBehavior.class,
                 Recurses.class,
@@ -46,6 +48,7 @@ class EscapeAnalysisTest {
                 BindsMethod.class,
                 TakesArgument.class,
                 TakesConstant.class,
+                CollectsIntoConstant.class,
                 ChainsAssignment.class,
                 WrapsInRecord.class,
                 StoresInArray.class,
@@ -77,6 +80,15 @@ class EscapeAnalysisTest {
 
         assertThat(analysis.isPrivateAfterConstructor("items")).isFalse();
         assertThat(analysis.isPrivateAfterHandler("items")).isTrue();
+    }
+
+    @Test
+    void aHandlerThatSharesItsCollectionDoesNotAffectTheHandlersOfOtherMessages() {
+        var analysis = analysisOf(AdoptsOrClears.class);
+
+        assertThat(analysis.isPrivateAfterHandlerOf(Batch.class, "items")).isFalse();
+        assertThat(analysis.isPrivateAfterHandlerOf(String.class, "items")).isTrue();
+        assertThat(analysis.isPrivateAfterHandler("items")).isFalse();
     }
 
     @Test
@@ -179,6 +191,31 @@ class EscapeAnalysisTest {
         void handle() {
             items = items.stream().filter(each -> !each.isBlank()).collect(Collectors.toList());
         }
+
+        void sort() {
+            items = items.stream().sorted().collect(Collectors.toCollection(ArrayList::new));
+        }
+    }
+
+    static final class Logs {
+        List<String> items = new ArrayList<>();
+
+        void handle(Logger log) {
+            items = new ArrayList<>();
+            log.debug("{} has {}", this, items);
+        }
+    }
+
+    static final class AdoptsOrClears {
+        List<String> items = new ArrayList<>();
+
+        void adopt(Batch batch) {
+            items = batch.items();
+        }
+
+        void clear(CharSequence reason) {
+            items = new ArrayList<>();
+        }
     }
 
     static final class CallsFactory {
@@ -274,6 +311,14 @@ class EscapeAnalysisTest {
 
         void handle(boolean isShared) {
             items = isShared ? Outside.CONSTANT : new ArrayList<>();
+        }
+    }
+
+    static final class CollectsIntoConstant {
+        List<String> items = new ArrayList<>();
+
+        void handle() {
+            items = items.stream().collect(Collectors.toCollection(() -> Outside.CONSTANT));
         }
     }
 
