@@ -26,7 +26,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */
     private @Nullable ActorPlan plan;
 
-    private volatile boolean lacksStartHook;
+    /** Initialized lazily, with a benign race. */
+    private @Nullable Boolean hasStartHook;
 
     /** Initialized lazily, with a benign race. */
     private @Nullable Boolean hasStopHook;
@@ -246,15 +247,16 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /** Calls the {@code @OnStart} hook. */
-    public void start(A actor, GeneratedContext<?> context) throws Throwable {
-        if (!lacksStartHook) {
-            lacksStartHook = true; // Generated code overrides this method only for a class that has a hook.
-        }
-    }
+    public void start(A actor, GeneratedContext<?> context) throws Throwable {}
 
-    /** Returns whether the class has a start hook. The result is valid once an actor of this type has started. */
+    /** Returns whether the class has a start hook. */
     public final boolean hasStartHook() {
-        return !lacksStartHook;
+        var known = hasStartHook;
+        if (known == null) {
+            known = needsInstance(true);
+            hasStartHook = known;
+        }
+        return known;
     }
 
     /** Calls the {@code @OnStop} hook. */
@@ -264,20 +266,24 @@ public abstract class ActorType<A, R extends ActorRef> {
     public final boolean hasStopHook() {
         var known = hasStopHook;
         if (known == null) {
-            known = stopNeedsInstance();
+            known = needsInstance(false);
             hasStopHook = known;
         }
         return known;
     }
 
     /**
-     * Generated code of every release overrides {@link #stop} only to call an instance method. Without an instance,
+     * Generated code of every release overrides {@link #start} and {@link #stop} only to call an instance method. Without an instance,
      * that call fails before any code of the application runs.
      */
     @SuppressWarnings("NullAway")
-    private boolean stopNeedsInstance() {
+    private boolean needsInstance(boolean isStart) {
         try {
-            stop(null, null);
+            if (isStart) {
+                start(null, null);
+            } else {
+                stop(null, null);
+            }
             return false;
         } catch (Throwable e) {
             return true;

@@ -115,9 +115,13 @@ public final class ShardedActors implements ShardActors, HostedActors {
         starting.put(key, encoded);
         HostedActor cell;
         try {
-            cell = request.encoded() == null
-                    ? factory.reactivate(key, encoded)
-                    : factory.create(key, encoded, request.spec());
+            if (request.encoded() == null) {
+                cell = factory.reactivate(key, encoded);
+            } else if (request.isImplicit() && shard.isShared() && target.isKeyed() && type.durable()) {
+                cell = factory.createOnDemand(key, encoded, request.spec());
+            } else {
+                cell = factory.create(key, encoded, request.spec());
+            }
             boolean isImplied = request.isImplicit() && request.spec() != null && target.isKeyed();
             residents.put(key, new Resident(cell, isImplied ? null : encoded, target, shard));
         } finally {

@@ -46,6 +46,13 @@ public final class ClusteredActorFactory {
         return cell;
     }
 
+    /** Like {@link #create}, for the message to a keyed durable actor that may take part in transactions. */
+    public HostedActor createOnDemand(String path, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
+        var cell = local.activateOnDemand(path, given == null ? encoded.spec(typeOf(encoded), addresses) : given);
+        compatibility.recordCreated(encoded);
+        return cell;
+    }
+
     /** Adds what a keyed actor's name implies to a spec that has only the class, as a single process may store it. */
     public EncodedSpec complete(String path, EncodedSpec encoded) {
         var key = encoded.bytes().length == 0 ? typeOf(encoded).key() : null;

@@ -18,10 +18,12 @@ import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
+import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ final class Dormancy {
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long BUSY_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A hold keeps system messages out, so it repeats a failed start itself, as often as the default supervision would. */
+    private static final int MAX_RESTARTS_IN_HOLD = 3;
 
     private Dormancy() {}
 
@@ -63,6 +68,12 @@ final class Dormancy {
     /** Handles an element of the mailbox. Duplicates and requests to close a sequence need no instance. */
     static void handle(Cell cell, Object element) {
         switch (element) {
+            case Ask ask
+            when isQueryHold(cell, ask) -> {
+                reactivationOf(cell).cancelPostponedStart();
+                HandlerInvoker.answer(cell, ask);
+            }
+            case Object any when reactivationOf(cell).isPostponed() -> reviveFor(cell, element);
             case DeliveredMessage delivered -> {
                 var persistence = cell.persistence();
                 if (persistence == null
@@ -90,6 +101,32 @@ final class Dormancy {
         }
     }
 
+    private static boolean isQueryHold(Cell cell, Ask ask) {
+        return ask.message() instanceof HoldRequest hold && hold.isForQuery() && !cell.isPlaceholder();
+    }
+
+    /** Returns a task that starts a dormant cell within a transaction's hold, or null if the cell has an instance. */
+    static @Nullable BooleanSupplier starter(Cell cell) {
+        return cell.instanceIfAny() == null ? () -> revive(cell) : null;
+    }
+
+    /** Returns whether the actor is running. */
+    private static boolean revive(Cell cell) {
+        reactivationOf(cell).revive();
+        cell.inHook(() -> {
+            Lifecycle.start(cell, null);
+            int restarts = 0;
+            while (restarts < MAX_RESTARTS_IN_HOLD && Supervisor.restartIfDue(cell)) {
+                restarts++;
+            }
+        });
+        return cell.isRunning() && cell.instanceIfAny() != null;
+    }
+
+    private static Reactivation reactivationOf(Cell cell) {
+        return Objects.requireNonNull(cell.cold().reactivation, "reactivation");
+    }
+
     /**
      * The withdrawal of a call has to be stored, which a dormant cell can't do without a state. Its sender would retry
      * forever, because a keyed actor is never reported as stopped.
@@ -104,7 +141,7 @@ final class Dormancy {
     }
 
     private static void reviveFor(Cell cell, Object element) {
-        var reactivation = Objects.requireNonNull(cell.cold().reactivation, "reactivation");
+        var reactivation = reactivationOf(cell);
         if (reactivation.isPlaceholder()) {
             cell.reject(element);
         } else {
@@ -123,7 +160,11 @@ final class Dormancy {
     }
 
     private static void stopIfDone(Cell cell) {
-        if (cell.is(CellState.RUNNING) && cell.instanceIfAny() == null && !tryToStop(cell)) {
+        if (!cell.is(CellState.RUNNING) || cell.instanceIfAny() != null) {
+            return;
+        } else if (reactivationOf(cell).startsWithoutMessage()) {
+            revive(cell);
+        } else if (!tryToStop(cell)) {
             checkLater(cell, BUSY_CHECK_NANOS);
         }
     }

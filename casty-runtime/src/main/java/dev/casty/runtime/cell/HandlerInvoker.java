@@ -347,7 +347,9 @@ final class HandlerInvoker {
         } else if (cell.hasDurableState()) {
             recordActivity(cell.cold());
             try {
-                cell.environment().holds().serve(cell.turn(), () -> CellEffects.of(cell), ask, request);
+                cell.environment()
+                        .holds()
+                        .serve(cell.turn(), () -> CellEffects.of(cell), Dormancy.starter(cell), ask, request);
             } finally {
                 cell.takeMarks();
             }

@@ -447,6 +447,17 @@ final class Supervisor {
         }
     }
 
+    /** Completes a pending restart that has no backoff, without waiting for its system message. Returns whether there was one. */
+    static boolean restartIfDue(Cell cell) {
+        var supervisor = ifAny(cell);
+        var current = supervisor == null ? null : supervisor.restart;
+        if (current == null || current.delayNanos() > 0 || !cell.is(CellState.BACKING_OFF)) {
+            return false;
+        }
+        backoffOver(cell, current.failure());
+        return true;
+    }
+
     static void cancelRestart(Cell cell) {
         var supervisor = ifAny(cell);
         if (supervisor != null) {

@@ -65,6 +65,16 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public Cell activateOnDemand(String path, ActorSpec<?> spec) {
+        // Only a hook can create a state without a message.
+        return spec.type().hasStartHook() || spec.type().hasStopHook()
+                ? environment
+                        .spawner()
+                        .reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.POSTPONE_START))
+                : reactivate(path, spec);
+    }
+
+    @Override
     public Cell addPlaceholder(String path, ActorType<?, ?> type) {
         return environment.spawner().reactivate(path, Reactivation.placeholder(type));
     }

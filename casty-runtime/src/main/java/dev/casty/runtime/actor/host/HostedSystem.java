@@ -44,6 +44,12 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
      */
     HostedActor reactivate(String path, ActorSpec<?> spec);
 
+    /**
+     * As {@link #reactivate}, for a keyed actor that a transaction's query may be about to hold. If it has no state, its hooks
+     * don't run for that hold.
+     */
+    HostedActor activateOnDemand(String path, ActorSpec<?> spec);
+
     /** As {@link #reactivate}, for an actor whose spec is unknown. It gets no instance, and a spawn replaces it. */
     HostedActor addPlaceholder(String path, ActorType<?, ?> type);
 

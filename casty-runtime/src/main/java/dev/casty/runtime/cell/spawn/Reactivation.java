@@ -28,6 +28,8 @@ public final class Reactivation {
     private enum Stage {
         UNDECIDED,
         DORMANT,
+        /** Dormant only until anything but a query's hold arrives. */
+        POSTPONED,
         STARTED,
         ADOPTED
     }
@@ -38,13 +40,20 @@ public final class Reactivation {
         /** For the parent of a due child, which need not have written anything itself. */
         START_UNLESS_DELETED,
         /** For a clustered actor: the cluster knows that it has been spawned and not deleted. */
-        START
+        START,
+        /**
+         * For a keyed actor in a cluster, which is activated before its owner knows why. It starts with its first message, or after a
+         * moment if it was activated for a watch or by a move, but not if a query has only held it.
+         */
+        POSTPONE_START
     }
 
     private final ActorSpec<?> spec;
     private final boolean isPlaceholder;
     private final WithoutState withoutState;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.UNDECIDED);
+
+    private volatile boolean isStartCanceled;
 
     private Reactivation(ActorSpec<?> spec, boolean isPlaceholder, WithoutState withoutState) {
         this.spec = spec;
@@ -90,7 +99,9 @@ public final class Reactivation {
         boolean starts = !isPlaceholder;
         if (persistence != null && spec.durable()) {
             persistence.recovery().load();
-
+            if (withoutState == WithoutState.POSTPONE_START && isBlank(persistence)) {
+                return stage.compareAndSet(before, Stage.POSTPONED);
+            }
             starts &= persistence.isStored() ? startsFromState(persistence) : startsWithoutState(persistence);
         }
         return stage.compareAndSet(before, starts ? Stage.STARTED : Stage.DORMANT) && !starts;
@@ -100,9 +111,30 @@ public final class Reactivation {
         return !persistence.isTombstone() || persistence.state().parts().hasStashedMessages();
     }
 
+    /** The cluster's record of a spec counts as stored, although the actor has written nothing. */
+    private static boolean isBlank(Persistence persistence) {
+        return !persistence.exists() && persistence.state().partsIfAny() == null;
+    }
+
+    /** Whether the cell is dormant only because it might have been activated for a query. */
+    public boolean isPostponed() {
+        return stage.get() == Stage.POSTPONED;
+    }
+
+    /** Records that a query has held the cell, which explains its activation. */
+    public void cancelPostponedStart() {
+        isStartCanceled = true;
+    }
+
+    /** Whether a dormant cell that has waited for a message must start rather than stop. */
+    public boolean startsWithoutMessage() {
+        return isPostponed() && !isStartCanceled;
+    }
+
     /** A journal remembers the sequence number of a deleted key for a while. */
     private boolean startsWithoutState(Persistence persistence) {
         return withoutState == WithoutState.START
+                || withoutState == WithoutState.POSTPONE_START
                 || withoutState == WithoutState.START_UNLESS_DELETED && persistence.lastChange() == 0;
     }
 

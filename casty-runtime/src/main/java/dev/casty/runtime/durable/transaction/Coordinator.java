@@ -148,7 +148,7 @@ final class Coordinator implements TransactionTarget {
     private void holdForQuery() {
         if (doom == null) {
             outsideBlock(() -> {
-                holdAll(participants);
+                holdAll(participants, new Step.WaitForQuery());
                 if (attempt.followsQueued()) { // a confirmation waits for the participant's queued commits
                     participants.forEach(each -> require(each.perform(new Step.Confirm())));
                 }
@@ -187,7 +187,7 @@ final class Coordinator implements TransactionTarget {
         Object reply = null;
         RuntimeException failure = null;
         try {
-            holdAll(participants.subList(0, participants.indexOf(participant)));
+            holdAll(participants.subList(0, participants.indexOf(participant)), new Step.Wait());
             asked.add(participant);
             var result = participant.perform(new Step.Handle(observed == null ? message : observed));
             isRefused = result instanceof Failed failed && failed.kind() == Kind.REFUSED;
@@ -203,10 +203,10 @@ final class Coordinator implements TransactionTarget {
         }
     }
 
-    private void holdAll(List<Enlistment> inKeyOrder) {
+    private void holdAll(List<Enlistment> inKeyOrder, Step wait) {
         for (var each : inKeyOrder) {
             if (!each.isHeld()) {
-                require(each.perform(new Step.Wait()));
+                require(each.perform(wait));
             }
         }
     }
@@ -284,7 +284,7 @@ final class Coordinator implements TransactionTarget {
      */
     private List<CommitEntry> confirm(Step step, EarlierRun expected) {
         if (attempt.hasId()) {
-            holdAll(participants);
+            holdAll(participants, new Step.Wait());
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
         var inOrder = new LinkedHashSet<>(asked);

@@ -73,7 +73,7 @@ final class Enlistment {
         }
         transactions.beginWait();
         try {
-            return entrance.acquire(path, () -> requestHold(step));
+            return entrance.acquire(path, step instanceof Step.WaitForQuery, () -> requestHold(step));
         } finally {
             transactions.endWait(holds.waits.nanoTime() - startNanos);
         }

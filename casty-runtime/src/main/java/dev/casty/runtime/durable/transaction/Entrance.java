@@ -61,7 +61,7 @@ final class Entrance {
     }
 
     /** Requests the hold of a participant, once the transaction may start and has looked its id up. Blocks. */
-    StepResult acquire(String path, Supplier<StepResult> request) {
+    StepResult acquire(String path, boolean isForQuery, Supplier<StepResult> request) {
         var queue = transactions.starts;
         boolean isFirst = ticket == null;
         if (ticket == null) {
@@ -78,7 +78,7 @@ final class Entrance {
                             null);
         }
         if (isFirst && !id.isEmpty() && transactions.hasRequestTable()) {
-            lookUpId(ticket);
+            lookUpId(ticket, isForQuery);
         }
         queue.acquiring(ticket, path, 1);
         try {
@@ -88,23 +88,28 @@ final class Entrance {
         }
     }
 
-    private void lookUpId(Ticket started) {
+    /** A request would start its participant, which a query must not do. That participant looks the id up under its hold instead. */
+    private void lookUpId(Ticket started, boolean isForQuery) {
         var waits = transactions.holds().waits;
         long now = waits.nanoTime();
         long nanosLeft = Math.max(1, deadlineNanos - now);
-        var lookups = new CompletableFuture<?>[participants.size()];
+        var lookups = new ArrayList<CompletableFuture<?>>();
         var requested = new ArrayList<String>();
-        for (int at = 0; at < lookups.length; at++) {
+        for (int at = 0; at < participants.size(); at++) {
             var participant = (ActorEndpoint) participants.get(at).target();
             var direct = startDirectly(participant);
-            lookups[at] = direct == null ? request(participant, nanosLeft) : direct;
-            if (direct == null) {
+            if (direct != null) {
+                lookups.add(direct);
+            } else if (!isForQuery) {
+                lookups.add(request(participant, nanosLeft));
                 requested.add(paths.get(at));
             }
         }
         // Otherwise a participant that doesn't answer would seem to have room for more transactions.
         requested.forEach(each -> transactions.starts.acquiring(started, each, 1));
-        waits.await(CompletableFuture.allOf(lookups), now + Math.min(MAX_LOOKUP_NANOS, nanosLeft / 4));
+        waits.await(
+                CompletableFuture.allOf(lookups.toArray(CompletableFuture<?>[]::new)),
+                now + Math.min(MAX_LOOKUP_NANOS, nanosLeft / 4));
         requested.forEach(each -> transactions.starts.acquiring(started, each, -1));
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a single process, the hold may begin while the commits of earlier transactions are only queued. Its own entries can't be committed
  * without those, because of their sequence numbers. Every other result waits until they are durable.
+ *
+ * <p>A query holds an actor without a state before it has an instance, because a start hook could create the state that the query looks for.
+ * The instance and the turn then begin with the first ask, if there is one.
  */
 final class HeldState {
     private final Turn turn;
@@ -47,13 +51,23 @@ final class HeldState {
     /** Null unless a callback of an earlier handler may change the fields during the hold. */
     private @Nullable WatchedInstance watched;
 
+    /** Null once the actor has an instance. */
+    private @Nullable BooleanSupplier start;
+
     private enum Phase {
         RUNNING,
         PREPARED,
         ENDED
     }
 
-    HeldState(Holds holds, Turn turn, Supplier<ActorEffects> effects, Attempt attempt, long deadlineNanos) {
+    HeldState(
+            Holds holds,
+            Turn turn,
+            Supplier<ActorEffects> effects,
+            @Nullable BooleanSupplier start,
+            Attempt attempt,
+            long deadlineNanos) {
+        this.start = start;
         this.turn = turn;
         this.deadlineNanos = deadlineNanos;
         persistence = turn.persistence();
@@ -81,6 +95,12 @@ final class HeldState {
     /** Returns null if the hold has begun. */
     @Nullable
     Failed begin() {
+        var failure = start == null ? beginTurn() : null;
+        phase = failure == null ? Phase.RUNNING : Phase.ENDED;
+        return failure;
+    }
+
+    private @Nullable Failed beginTurn() {
         turn.transactions().storeInitialValues();
         try {
             if (!turn.hasQueuedCommits() || persistence.effects().hasWaiting()) {
@@ -93,8 +113,24 @@ final class HeldState {
         watched = turn.actor().owesRepliesFromMemory()
                 ? persistence.staleInstanceGuard().watch()
                 : null;
-        phase = Phase.RUNNING;
         return null;
+    }
+
+    /** Starts the instance if the hold has begun without one, and returns null if it can handle a message. */
+    private @Nullable Failed ensureInstance() {
+        var pending = start;
+        if (pending == null) {
+            return null;
+        }
+        start = null;
+        long tenure = persistence.recovery().tenureOr(0);
+        if (!pending.getAsBoolean()) {
+            return new Failed(Kind.TEMPORARY, path() + " could not be started", null);
+        } else if (persistence.recovery().tenureOr(0) != tenure) {
+            // The start has read the state again, so a confirmation would no longer notice a change since the query.
+            return new Failed(Kind.TEMPORARY, "another instance of the application may have changed " + path(), null);
+        }
+        return beginTurn();
     }
 
     /** Waits until all entries are durable, and releases their effects, for which another participant may be waiting. */
@@ -148,12 +184,17 @@ final class HeldState {
             throw new AssertionError(step + " in phase " + phase);
         }
         return switch (step) {
-            case Step.Handle(var content) -> changing(() -> asks.handle(content));
+            case Step.Handle(var content) -> handle(content);
             case Step.Confirm() -> confirm();
             case Step.Prepare() -> prepare(() -> turn.transactions().prepare(staged::add));
             case Step.PrepareAnswers() -> changing(() -> prepare(this::stageAnswers));
             default -> StepResult.DONE;
         };
+    }
+
+    private StepResult handle(Object content) {
+        var failure = ensureInstance();
+        return failure == null ? changing(() -> asks.handle(content)) : failure;
     }
 
     private StepResult changing(Supplier<StepResult> step) {

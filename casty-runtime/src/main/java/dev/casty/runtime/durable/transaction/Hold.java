@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +44,18 @@ final class Hold {
 
     private record Request(Portable<Step> step, CompletableFuture<Portable<StepResult>> result) {}
 
-    Hold(Holds holds, Turn turn, Supplier<ActorEffects> effects, Attempt attempt, long nanosLeft) {
+    Hold(
+            Holds holds,
+            Turn turn,
+            Supplier<ActorEffects> effects,
+            @Nullable BooleanSupplier start,
+            Attempt attempt,
+            long nanosLeft) {
         this.holds = holds;
         this.turn = turn;
         coordinator = attempt.coordinator();
         deadlineNanos = holds.waits.nanoTime() + nanosLeft;
-        state = new HeldState(holds, turn, effects, attempt, deadlineNanos);
+        state = new HeldState(holds, turn, effects, start, attempt, deadlineNanos);
     }
 
     /** Queues a step. Thread-safe. */

@@ -51,6 +51,11 @@ public final class HoldRequest implements RuntimeRequest {
         return attempt.followsQueued();
     }
 
+    /** Whether a query has asked for the hold, so that the transaction may never send the actor a message. */
+    public boolean isForQuery() {
+        return StepFormat.isForQuery(step);
+    }
+
     private static void write(Packer out, HoldRequest request) {
         out.packLong(request.attempt.number());
         out.packString(request.attempt.coordinator());

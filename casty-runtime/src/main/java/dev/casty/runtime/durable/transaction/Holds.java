@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +62,15 @@ public final class Holds {
         this.surroundings = surroundings;
     }
 
-    /** Grants a hold on the actor's thread, and returns when it has ended. */
-    public void serve(Turn turn, Supplier<ActorEffects> effects, Ask ask, HoldRequest request) {
+    /**
+     * Grants a hold on the actor's thread, and returns when it has ended.
+     *
+     * @param start starts an actor that has no instance yet, and returns whether it is running; null if it has one
+     */
+    public void serve(
+            Turn turn, Supplier<ActorEffects> effects, @Nullable BooleanSupplier start, Ask ask, HoldRequest request) {
         var key = new Key(request.attempt.number(), turn.actor().path());
-        var hold = new Hold(this, turn, effects, request.attempt, ask.nanosLeft());
+        var hold = new Hold(this, turn, effects, start, request.attempt, ask.nanosLeft());
         long bytes = turn.persistence().heapBytes();
         long others = heldBytes.getAndAdd(bytes);
         holds.put(key, hold);

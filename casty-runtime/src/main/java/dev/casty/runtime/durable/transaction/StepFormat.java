@@ -38,6 +38,10 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
         return encode(out -> {
             switch (step) {
                 case Step.Wait() -> out.packInt(WAIT);
+                case Step.WaitForQuery() -> {
+                    out.packInt(WAIT);
+                    out.packBoolean(true);
+                }
                 case Step.Handle(var content) -> writeHandle(out, content);
                 case Step.Confirm() -> out.packInt(CONFIRM);
                 case Step.Prepare() -> out.packInt(PREPARE);
@@ -68,7 +72,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
     Step readStep(byte[] bytes, BiFunction<Object, Map<String, String>, Object> observe) {
         var in = reader(bytes);
         return switch (in.unpackInt()) {
-            case WAIT -> new Step.Wait();
+            case WAIT -> in.hasRemaining() ? new Step.WaitForQuery() : new Step.Wait();
             case HANDLE -> new Step.Handle(observe.apply(readValue(in).decode(type, surroundings), readHeaders(in)));
             case CONFIRM -> new Step.Confirm();
             case PREPARE -> new Step.Prepare();
@@ -76,6 +80,13 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
             case END -> new Step.End(readConstant(in, Step.Outcome.values()));
             default -> throw new CodecException("unknown step of a transaction");
         };
+    }
+
+    /** Reads only the kind of a step, which needs no class. */
+    static boolean isForQuery(Portable<Step> step) {
+        var kind =
+                step.value(bytes -> bytes.length > 1 && bytes[0] == WAIT ? new Step.WaitForQuery() : new Step.Wait());
+        return kind instanceof Step.WaitForQuery;
     }
 
     private static Map<String, String> readHeaders(Unpacker in) {

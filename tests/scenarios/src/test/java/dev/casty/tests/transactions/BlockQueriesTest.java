@@ -56,9 +56,9 @@ class BlockQueriesTest {
     }
 
     @Test
-    void aQuerySeesTheStatesThatStartHooksOfParticipantsCreate() throws IOException {
+    void aQueryDoesNotRunTheStartHooksOfParticipantsWithoutAState() throws IOException {
         assertThat(run("String code = \"\"; @OnStart void start() { code = \"new\"; }", "count"))
-                .isEqualTo("2");
+                .isEqualTo("0");
     }
 
     @Test
