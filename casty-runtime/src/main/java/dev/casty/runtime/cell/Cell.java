@@ -803,7 +803,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public boolean hasVaryingValues(InitialValues<Object> values) {
-        return values.vary(instance(), environment().effects().initializers(), () -> Lifecycle.create(this));
+        return values.vary(instance(), environment().effects().initializers());
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.fields;
 
 import dev.casty.runtime.classfile.initial.Variability;
-import dev.casty.runtime.durable.fields.InitialCollections.InstanceFactory;
 import dev.casty.runtime.durable.fields.VaryingInitializers.Evidence;
 import dev.casty.spi.Detection;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public final class InitialValues<A> {
     }
 
     /** Whether an unchanged instance may have such values. */
-    public boolean vary(A actor, VaryingInitializers initializers, InstanceFactory<A> factory) {
+    public boolean vary(A actor, VaryingInitializers initializers) {
         if (state.varyingFields == null) {
             state.varyingFields = fieldsToKeep(actor, initializers);
         }
