@@ -360,7 +360,7 @@ public interface ActorContext<R extends ActorRef> {
     void reply(@Nullable Object reply);
 
     /**
-     * Rejects the current message from a {@code void} handler, without failing the actor. The ask fails with an
+     * Rejects the current message without failing the actor. The handler's return value is ignored. The ask fails with an
      * {@link ActorFailedException} that has this cause, whatever its reply type is. A refused {@code send} or timer
      * message is reported as a dead letter. So is a refused delivery, reply or reminder, which is not retried. Events and
      * compensations are retried.
