@@ -25,6 +25,7 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.effects.Unstashing;
 import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.GeneratedContext;
@@ -169,13 +170,20 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default void unstash() {
         cell().checkOwnThread("unstash");
-        Unstashing.unstash(cell(), false);
+        deferUnstashing(false);
     }
 
     @Override
     default void unstashAll() {
         cell().checkOwnThread("unstashAll");
-        Unstashing.unstash(cell(), true);
+        deferUnstashing(true);
+    }
+
+    private void deferUnstashing(boolean isForAll) {
+        var stash = cell().stashIfAny();
+        if (stash != null) {
+            cell().atEnd(Turn.Target.OTHER, Unstashing.order(stash, isForAll));
+        }
     }
 
     // ---- replies and continuations

@@ -17,6 +17,7 @@ import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.EventEmitter;
 import dev.casty.runtime.durable.effects.ReminderSchedule;
+import dev.casty.runtime.durable.effects.Unstashing;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.InboxItem;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
@@ -156,7 +157,17 @@ final class CellEffects implements EffectHost {
             reportPendingWork(cell);
             of(cell).started();
         }
-        Unstashing.restoreOrder(cell);
+        if (cell.hasUnstashed()) {
+            Unstashing.restoreOrder(cell.ensureStash());
+        }
+    }
+
+    /** Keeps the unstashed requests of a keyed actor in line for its next activation. */
+    static void requeueRequests(Cell cell) {
+        var effects = cell.cold().effects;
+        if (effects != null && cell.hasUnstashed() && cell.isKeyed()) {
+            Unstashing.requeueRequests(cell.ensureStash(), effects);
+        }
     }
 
     /** Ends the retries of the current activation, if it has any. */
@@ -186,7 +197,7 @@ final class CellEffects implements EffectHost {
             of(cell); // a start or stop hook runs without the effects, which end the requests and the stash
         }
         if (cold.effects != null) {
-            Unstashing.requeueRequests(cell);
+            requeueRequests(cell);
             cold.effects.deleted(outlivingDeletion(cell));
         }
         if (parts != null && parts.hasMarks()) {
@@ -210,7 +221,7 @@ final class CellEffects implements EffectHost {
         if (parts == null || !parts.hasStashedMessages() || !canBeginIncarnation(cell)) {
             return any -> false;
         }
-        var stashed = Unstashing.effectsLeftInStash(cell);
+        var stashed = Unstashing.effectsLeftIn(cell.ensureStash(), cell.turn());
         return item -> !stashed.contains(item);
     }
 

@@ -288,7 +288,7 @@ final class Lifecycle {
             if (hadEffects) {
                 var cold = cell.cold();
                 if (cold.forwarding == null) {
-                    Unstashing.requeueRequests(cell);
+                    CellEffects.requeueRequests(cell);
                 }
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.durable.effects.Unstashing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,7 +193,7 @@ final class Passivation {
             cell.enter(CellState.PASSIVATING);
             return;
         }
-        Unstashing.endInstance(cell);
+        endInstance(cell);
         if (!hasFailedOutsideHandler(cell)) {
             cell.cold().forwarding = (ForwardingAddress) cell.target();
         }
@@ -201,13 +202,28 @@ final class Passivation {
 
     private static void endIncarnation(Cell cell) {
         var cold = cell.cold();
-        Unstashing.endInstance(cell);
+        endInstance(cell);
         if (hasFailedOutsideHandler(cell)) {
             cell.rejectAll();
         }
         DeathWatch.terminate(cell);
         if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
             Dormancy.decideAgain(cell);
+        }
+    }
+
+    /** Rejects the messages that are still stashed, and the notices of the instance's watches. */
+    private static void endInstance(Cell cell) {
+        var stash = cell.ensureStash();
+        var unstashed = stash.takeUnstashed();
+        Lifecycle.reset(cell);
+        stash.takeUnstashed().forEach(cell::reject);
+        for (var each : unstashed) {
+            if (each instanceof DeathWatch.Notice) {
+                cell.reject(each);
+            } else {
+                Unstashing.keepForNextInstance(stash, each, cell.outlivesStop());
+            }
         }
     }
 

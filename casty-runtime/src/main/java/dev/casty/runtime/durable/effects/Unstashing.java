@@ -1,10 +1,9 @@
-package dev.casty.runtime.cell;
+package dev.casty.runtime.durable.effects;
 
 import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.InboxItem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
  * with it. A call or a {@code once} request does the same, as the attempt that it arrived in. A delivery is part of the
  * state, so the next activation reads it from there, and only its {@link Place} stays in line.
  */
-final class Unstashing {
+public final class Unstashing {
     private Unstashing() {}
 
     /** A call of {@code unstash} or {@code unstashAll}, which takes effect at the end of its turn. */
@@ -53,61 +52,48 @@ final class Unstashing {
         }
     }
 
-    static void unstash(Cell cell, boolean isForAll) {
-        var stash = cell.stashIfAny();
-        if (stash != null) {
-            cell.atEnd(Turn.Target.OTHER, new Order(stash, isForAll));
-        }
+    /** Returns the action that a turn defers for {@code unstash} or {@code unstashAll}. */
+    public static Runnable order(Stash stash, boolean isForAll) {
+        return new Order(stash, isForAll);
     }
 
     /** Returns the effects that stay stashed if the running turn succeeds. A transaction writes before it unstashes. */
-    static Set<Object> effectsLeftInStash(Cell cell) {
-        long unstashed = cell.turn()
-                .deferredActions()
+    public static Set<Object> effectsLeftIn(Stash stash, Turn turn) {
+        long unstashed = turn.deferredActions()
                 .mapToLong(each -> each instanceof Order order ? order.maxMessages() : 0)
                 .sum();
-        return cell.ensureStash()
-                .setAside()
+        return stash.setAside()
                 .skip(unstashed)
                 .filter(InboxItem.class::isInstance)
                 .collect(Collectors.toSet());
     }
 
     /** Called before the effects of a keyed actor end, which would tell the senders of its requests to ask again, in any order. */
-    static void requeueRequests(Cell cell) {
-        var effects = cell.cold().effects;
-        if (effects != null && cell.hasUnstashed() && cell.isKeyed()) {
-            var stash = cell.ensureStash();
-            for (var each : stash.takeUnstashed()) {
-                var attempt = each instanceof RequestMessage request ? effects.takeBack(request) : each;
-                if (attempt != null) {
-                    stash.addUnstashed(attempt);
-                }
+    public static void requeueRequests(Stash stash, ActorEffects effects) {
+        for (var each : stash.takeUnstashed()) {
+            var attempt = each instanceof RequestMessage request ? effects.takeBack(request) : each;
+            if (attempt != null) {
+                stash.addUnstashed(attempt);
             }
         }
     }
 
-    /** Ends the instance of a keyed actor that stops. The messages that are still stashed are rejected. */
-    static void endInstance(Cell cell) {
-        var stash = cell.ensureStash();
-        var unstashed = stash.takeUnstashed();
-        Lifecycle.reset(cell);
-        stash.takeUnstashed().forEach(cell::reject);
-        for (var each : unstashed) {
-            if (each instanceof InboxItem item && item.hasPlaceInStash() && cell.outlivesStop()) {
-                stash.addUnstashed(new Place(item.effectId()));
-            } else if (each instanceof DeathWatch.Notice) {
-                cell.reject(each);
-            } else if (!(each instanceof Input input && input.endsWithInstance())) {
-                stash.addUnstashed(each);
-            }
+    /**
+     * Puts a message that a stopped instance had unstashed in line for the next one, unless it ends with the instance.
+     *
+     * @param isStaying whether the next instance will use this stash, instead of having its messages forwarded
+     */
+    public static void keepForNextInstance(Stash stash, Object unstashed, boolean isStaying) {
+        if (unstashed instanceof InboxItem item && item.hasPlaceInStash() && isStaying) {
+            stash.addUnstashed(new Place(item.effectId()));
+        } else if (!(unstashed instanceof Input input && input.endsWithInstance())) {
+            stash.addUnstashed(unstashed);
         }
     }
 
     /** Moves the effects that a starting actor has read from its state to their places. They keep their stored order. */
-    static void restoreOrder(Cell cell) {
-        var stash = cell.stashIfAny();
-        if (stash == null || stash.elements().noneMatch(Place.class::isInstance)) {
+    public static void restoreOrder(Stash stash) {
+        if (stash.elements().noneMatch(Place.class::isInstance)) {
             return;
         }
         var effects = new LinkedHashMap<String, InboxItem>();
