@@ -120,6 +120,30 @@ class SharedCollectionsTest {
     }
 
     @Test
+    void aListThatTheConstructorHasRegisteredStaysAttachedOrIsReported() {
+        try (var log = new CapturedLog()) {
+            Simulation.run(1, new MemoryJournal(), sim -> {
+                inbox(sim).ask(new Inbox.Receive("first", false));
+                sim.crash();
+                inbox(sim).ask(new Inbox.Receive("after recovery", false));
+                assertThatThrownBy(() -> inbox(sim).ask(new Inbox.Receive("undone", true)))
+                        .hasMessageContaining("refused");
+                inbox(sim).ask(new Inbox.Receive("after a rollback", false));
+                sim.crash();
+
+                assertThat(inbox(sim).ask(new Inbox.Read()))
+                        .containsExactly("first", "after recovery", "after a rollback");
+            });
+
+            assertThat(log.messages())
+                    .filteredOn(each -> each.contains("which recovery has replaced"))
+                    .singleElement()
+                    .asString()
+                    .contains("the field drafts", "Declare the field final");
+        }
+    }
+
+    @Test
     void theLogNamesALargeSharedList() {
         try (var log = new CapturedLog()) {
             Simulation.run(1, new MemoryJournal(), sim -> {
@@ -133,6 +157,10 @@ class SharedCollectionsTest {
                     .asString()
                     .contains("20001 elements", Notebook.class.getName(), "Other code may refer to this collection");
         }
+    }
+
+    private static InboxRef inbox(Simulation sim) {
+        return InboxRef.of(sim.system(), "first");
     }
 
     private static NotebookRef notebook(Simulation sim) {

@@ -47,6 +47,13 @@ public final class EscapeAnalysis {
         return !effects.assignsShared() && !effects.leaksActor();
     }
 
+    /** Whether a constructor creates a field's collection and may share it, and no other code ever replaces it. */
+    public boolean isSharedForLife(String field) {
+        var summaries = new Summaries(code, field);
+        return summaries.ofEntryPoints(constructors()).sharesOnlyNew()
+                && summaries.ofEntryPoints(handlers()).assigned().isEmpty();
+    }
+
     /** Whether nothing else can reach a collection that a handler, a hook or a callback has assigned to a field. */
     public boolean isPrivateAfterHandler(String field) {
         return isPrivateAfter(any -> true, field);
@@ -65,8 +72,7 @@ public final class EscapeAnalysis {
 
     private boolean isPrivateAfter(Predicate<Method> mayHaveRun, String field) {
         var summaries = new Summaries(code, field);
-        var handlers =
-                code.methods().filter(Predicate.not(this::constructsActor)).toList();
+        var handlers = handlers();
         var effects =
                 summaries.ofEntryPoints(handlers.stream().filter(mayHaveRun).toList());
         // Without any such assignment, a replaced collection is the work of code that the analysis hasn't found.
@@ -74,6 +80,10 @@ public final class EscapeAnalysis {
                 && !effects.assignsShared()
                 && !summaries.ofEntryPoints(handlers).leaksActor()
                 && !summaries.ofEntryPoints(constructors()).leaksActor();
+    }
+
+    private List<Method> handlers() {
+        return code.methods().filter(Predicate.not(this::constructsActor)).toList();
     }
 
     private List<Method> constructors() {

@@ -5,6 +5,7 @@ import static dev.casty.runtime.classfile.escape.Origins.ASSIGNED;
 import static dev.casty.runtime.classfile.escape.Origins.CREATED;
 import static dev.casty.runtime.classfile.escape.Origins.FIELD;
 import static dev.casty.runtime.classfile.escape.Origins.NONE;
+import static dev.casty.runtime.classfile.escape.Origins.SHARED;
 import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
 
 import dev.casty.runtime.classfile.ClassFile.FieldRef;
@@ -182,7 +183,7 @@ final class MethodFlow {
 
     /** Translates the origins in a callee's summary into those of this method. */
     private Origins inCaller(Origins inCallee, int offset, List<Origins> operands, Frame frame) {
-        var origins = inCallee.only(UNKNOWN.or(ACTOR)).or(inCallee.overlaps(FIELD) ? frame.field : NONE);
+        var origins = inCallee.only(UNKNOWN.or(ACTOR).or(SHARED)).or(inCallee.overlaps(FIELD) ? frame.field : NONE);
         for (int slot = 0; slot < operands.size(); slot++) {
             origins = inCallee.overlaps(Origins.operand(slot)) ? origins.or(operands.get(slot)) : origins;
         }

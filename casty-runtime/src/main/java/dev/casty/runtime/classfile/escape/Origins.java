@@ -19,7 +19,10 @@ record Origins(long bits) {
     /** In a {@link Summary}: a collection that the method has created and assigned to the field. */
     static final Origins ASSIGNED = new Origins(1 << 4);
 
-    private static final int FIRST_OPERAND = 5;
+    /** A collection that was created, assigned to the field, and also given to other code. */
+    static final Origins SHARED = new Origins(1 << 5);
+
+    private static final int FIRST_OPERAND = 6;
     private static final int FIRST_SITE = 21;
 
     static final Origins OPERANDS = new Origins((1L << FIRST_SITE) - (1L << FIRST_OPERAND));

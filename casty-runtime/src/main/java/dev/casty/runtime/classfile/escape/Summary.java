@@ -6,6 +6,7 @@ import static dev.casty.runtime.classfile.escape.Origins.CREATED;
 import static dev.casty.runtime.classfile.escape.Origins.FIELD;
 import static dev.casty.runtime.classfile.escape.Origins.NONE;
 import static dev.casty.runtime.classfile.escape.Origins.OPERANDS;
+import static dev.casty.runtime.classfile.escape.Origins.SHARED;
 import static dev.casty.runtime.classfile.escape.Origins.SITES;
 import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
 
@@ -13,7 +14,7 @@ import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
  * What a call may do with its operands and with the analyzed field.
  *
  * @param escaped the values that other code may refer to afterwards
- * @param assigned the values that the field may get. A new collection that also escapes is {@link Origins#UNKNOWN}
+ * @param assigned the values that the field may get
  */
 record Summary(Origins escaped, Origins assigned, Origins returned) {
     static final Summary NO_EFFECT = new Summary(NONE, NONE, NONE);
@@ -23,7 +24,7 @@ record Summary(Origins escaped, Origins assigned, Origins returned) {
         var shared = escaped.only(SITES);
         return new Summary(
                 escaped.without(SITES).without(UNKNOWN),
-                assigned.replacing(shared, UNKNOWN).replacing(SITES, ASSIGNED),
+                assigned.replacing(shared, SHARED).replacing(SITES, ASSIGNED),
                 returned.replacing(shared, UNKNOWN)
                         .replacing(assigned.only(SITES), ASSIGNED)
                         .replacing(SITES, CREATED));
@@ -50,6 +51,11 @@ record Summary(Origins escaped, Origins assigned, Origins returned) {
     /** Whether the field may get a collection that it doesn't have to itself. */
     boolean assignsShared() {
         return !assigned.without(ASSIGNED).isEmpty();
+    }
+
+    /** Whether the field may get a collection that other code has too, but only ever a new one. */
+    boolean sharesOnlyNew() {
+        return assigned.without(ASSIGNED).equals(SHARED);
     }
 
     /** Whether the actor reaches code that isn't analyzed, which could then read and assign the field. */

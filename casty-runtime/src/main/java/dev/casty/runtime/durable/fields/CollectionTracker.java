@@ -201,8 +201,12 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
 
     @Override
     void assign(A actor, StoredField stored) {
+        var original = value(actor);
         if (stored.edits.isEmpty() || !hasValueElements() || !tryReplay(actor, stored)) {
             super.assign(actor, stored);
+        }
+        if (original != null && PrivateCollections.isSharedForLife(type, field)) {
+            SharedOriginals.putBack(this, actor, original);
         }
     }
 

@@ -28,6 +28,8 @@ final class PrivateCollections {
 
     private static final ClassValue<IntPredicate> FROM_HANDLER = verdicts(EscapeAnalysis::isPrivateAfterHandler, false);
 
+    private static final ClassValue<IntPredicate> SHARED_FOR_LIFE = verdicts(EscapeAnalysis::isSharedForLife, false);
+
     /** By the name of the message's class, which unlike the class itself doesn't keep a class loader alive. */
     private static final ClassValue<Map<String, IntPredicate>> FROM_MESSAGE = new ClassValue<>() {
         @Override
@@ -40,6 +42,11 @@ final class PrivateCollections {
 
     static boolean isFromConstructorPrivate(StateType<?> type, int field) {
         return FROM_CONSTRUCTOR.get(type.getClass()).test(field);
+    }
+
+    /** See {@link EscapeAnalysis#isSharedForLife}. */
+    static boolean isSharedForLife(StateType<?> type, int field) {
+        return SHARED_FOR_LIFE.get(type.getClass()).test(field);
     }
 
     /** With a message, only its handlers count. Otherwise all handlers, hooks and callbacks do. */

@@ -92,6 +92,15 @@ class EscapeAnalysisTest {
     }
 
     @Test
+    void onlyANewCollectionThatNoHandlerReplacesIsSharedForLife() {
+        assertThat(analysisOf(Registers.class).isSharedForLife("items")).isTrue();
+        assertThat(analysisOf(Registers.class).isSharedForLife("constant")).isFalse();
+        assertThat(analysisOf(Registers.class).isSharedForLife("own")).isFalse();
+        assertThat(analysisOf(SharesInConstructor.class).isSharedForLife("items"))
+                .isFalse();
+    }
+
+    @Test
     void aClassWithoutAFileHasNoAnalysis() {
         assertThat(EscapeAnalysis.of(getClass(), "shop/Missing")).isEmpty();
     }
@@ -543,6 +552,17 @@ class EscapeAnalysisTest {
 
         void handle(Consumer<HandsItselfOut> change) {
             change.accept(this);
+        }
+    }
+
+    static final class Registers {
+        List<String> items = new ArrayList<>();
+        List<String> constant = Outside.CONSTANT;
+        List<String> own = new ArrayList<>();
+
+        Registers() {
+            Outside.keep(items);
+            Outside.keep(constant);
         }
     }
 

@@ -35,7 +35,7 @@ final class Holders {
     }
 
     static void staticField(Part part) {
-        var route = Route.choose(part, Route.STATIC);
+        var route = Route.choose(part, Route.ALL);
         var held = HeldCollection.declare(part, widest(route));
         var type = held.handle().type();
         Holder holder;
@@ -103,7 +103,7 @@ final class Holders {
     }
 
     private static void listener(Part part) {
-        var route = Route.choose(part, Route.STATIC);
+        var route = Route.choose(part, Route.ALL);
         var held = HeldCollection.declare(part, widest(route));
         part.member("static final class Bus# { static IntConsumer listener; }");
         held.write(

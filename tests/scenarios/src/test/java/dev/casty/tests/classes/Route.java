@@ -27,11 +27,6 @@ enum Route {
 
     static final List<Route> ALL = List.of(values());
 
-    /** Recovery doesn't refill a collection that a constructor has put into a static field, so a restart ends that holder. */
-    static final List<Route> STATIC = ALL.stream()
-            .map(each -> each == CONSTRUCTOR_FOR_GOOD ? CONSTRUCTOR : each)
-            .toList();
-
     static final List<Route> IN_HANDLERS =
             Arrays.stream(values()).filter(Route::isInHandler).toList();
 
