@@ -19,6 +19,8 @@ public final class RequestAttempt extends Ask {
     /** The receiver's lookup of the id. */
     private @Nullable Object lookup;
 
+    private boolean wasUnstashed;
+
     /** Receives the outcome. */
     public interface Caller {
         /** Returns the time left until the caller's timeout. */
@@ -61,6 +63,15 @@ public final class RequestAttempt extends Ask {
                 });
             }
         });
+    }
+
+    /** Records that an earlier instance of the receiver has unstashed this attempt, so that it keeps its place in line. */
+    public void markUnstashed() {
+        wasUnstashed = true;
+    }
+
+    public boolean wasUnstashed() {
+        return wasUnstashed;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.retry.RetryPolicy;
@@ -268,7 +269,7 @@ public final class RequestMessage extends ReceivedEffect {
 
     @Override
     public boolean hasPlaceInStash() {
-        return wasStashed;
+        return wasStashed || ask instanceof RequestAttempt attempt && attempt.wasUnstashed();
     }
 
     @Override

@@ -336,7 +336,12 @@ final class RequestReceiver {
     /** Returns the attempt of an unstashed request for another activation to receive, or null if its caller no longer waits. */
     @Nullable
     Ask takeBack(RequestMessage request) {
-        return !request.isExpired() && stashed.remove(request) ? request.ask : null;
+        if (request.isExpired() || !stashed.remove(request)) {
+            return null;
+        } else if (request.ask instanceof RequestAttempt attempt) {
+            attempt.markUnstashed();
+        }
+        return request.ask;
     }
 
     // ---- later replies

@@ -33,6 +33,9 @@ class UnstashedMessagesTest {
     private static final Duration MOMENT = Duration.ofMillis(500);
     private static final Duration LONG = Duration.ofMinutes(1);
 
+    /** The guest who locks the room again. */
+    private static final String LOCKSMITH = "locksmith";
+
     enum Way {
         ASK,
         SEND,
@@ -87,6 +90,7 @@ class UnstashedMessagesTest {
                 ctx.stash();
             } else {
                 guests.add(enter.guest());
+                isLocked = enter.guest().equals(LOCKSMITH);
             }
         }
 
@@ -217,6 +221,21 @@ class UnstashedMessagesTest {
             assertThat(hotel.settledGuests()).containsExactly("DELIVERY", "CALL", "ASK", "ONCE", "SEND", "queued");
             assertThat(hotel.replies).allSatisfy(each -> assertThat(each).isCompleted());
             assertThat(hotel.deadLetters).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRequestThatTheNextInstanceStashesAgainKeepsItsPlace(Exit exit) {
+        Hotel.run(Storage.FILE, hotel -> {
+            hotel.room.askAsync(new Enter(LOCKSMITH), LONG);
+            hotel.stash(Way.ONCE, Way.ASK, Way.SEND);
+            hotel.room.ask(new Unlock(exit, true));
+            hotel.advance.accept(MOMENT);
+
+            hotel.room.ask(new Unlock(exit, true));
+
+            assertThat(hotel.settledGuests()).endsWith("ONCE", "ASK", "SEND");
         });
     }
 
