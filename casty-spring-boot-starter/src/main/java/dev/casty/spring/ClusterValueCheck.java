@@ -42,7 +42,7 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
         if (!flawed.isEmpty() && !clusterExists()) {
             throw flawed.getFirst().failure();
         }
-        flawed.forEach(each -> each.warn("Casty keeps using it, because the cluster already exists"));
+        flawed.forEach(each -> each.tolerate("Casty keeps using it, because the cluster already exists"));
     }
 
     private boolean hasFounders() {
@@ -64,7 +64,7 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
             if (!Files.exists(used)) {
                 throw each.failure();
             }
-            each.warn("Casty uses the file with that name");
+            each.tolerate("Casty uses the file with that name");
         });
     }
 

@@ -29,7 +29,7 @@ final class JournalDirectory {
         if (flawed != null && !hasJournal(directory)) {
             return new Rejected(flawed);
         } else if (flawed != null) {
-            flawed.warn("Casty keeps using the journal in that directory. Move it before you correct the property");
+            flawed.tolerate("Casty keeps using the journal in that directory. Move it before you correct the property");
         }
         return FileJournal.at(directory);
     }

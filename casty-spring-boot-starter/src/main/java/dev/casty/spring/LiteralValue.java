@@ -44,7 +44,8 @@ record LiteralValue(String property, String value, String flaw) {
                 property, value, "The value has " + flaw + ", and would be taken literally. Correct it");
     }
 
-    void warn(String reasonToKeepIt) {
+    /** Warns instead of failing. */
+    void tolerate(String reasonToKeepIt) {
         LOG.warn("The value of {} has {}, and is taken literally: [{}]. {}", property, flaw, value, reasonToKeepIt);
     }
 }

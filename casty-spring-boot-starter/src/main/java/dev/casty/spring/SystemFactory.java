@@ -68,7 +68,8 @@ final class SystemFactory {
         journalDescription =
                 journal == null && mayBeCustomized ? "as set by a SystemCustomizer, if any" : describe(journal);
         evictor.claim(journal, null);
-        LiteralValue.flawed("casty.name", properties.name()).ifPresent(each -> each.warn("It only appears in logs"));
+        LiteralValue.flawed("casty.name", properties.name())
+                .ifPresent(each -> each.tolerate("It only appears in logs"));
         return explainingUrl(settings::build);
     }
 
