@@ -33,7 +33,7 @@ final class Freezer {
     private volatile Executor eventLoop = task -> {};
     private volatile Set<String> recorded;
 
-    /** What happens to the connection of a statement. */
+    /** The fault of the connection that carries a statement. */
     enum Fault {
         NONE,
         /** It breaks before the database receives the statement. */

@@ -87,7 +87,7 @@ public final class WriterLease {
 
     private record Row(boolean isFree, boolean isOwn, long session) {}
 
-    /** What has become of the lease while this process had no connection. */
+    /** The state of the lease when this process reconnects. */
     private sealed interface Standing {}
 
     private record Renewal(long session, long batches, long generation, boolean wasMissing) implements Standing {}

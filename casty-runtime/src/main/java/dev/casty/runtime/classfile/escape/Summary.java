@@ -11,7 +11,7 @@ import static dev.casty.runtime.classfile.escape.Origins.SITES;
 import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
 
 /**
- * What a call may do with its operands and with the analyzed field.
+ * The possible effects of a call on its operands and on the analyzed field.
  *
  * @param escaped the values that other code may refer to afterwards
  * @param assigned the values that the field may get

@@ -23,7 +23,7 @@ public final class VaryingInitializers {
 
     private final Map<StateType<?>, Sample> samples = new ConcurrentHashMap<>();
 
-    /** What the instances so far have shown about a field. */
+    /** The result of comparing a field among the instances so far. */
     enum Evidence {
         NONE,
         EQUAL,
