@@ -35,7 +35,8 @@ record ImportTypeCheck(List<String> errors, List<String> warnings) {
         }
         var doubts = new ArrayList<>(result.warnings());
         if (stored != null) {
-            // A value that the actor has written itself needs no warning. Without such a state, every constant would get one.
+            // A value that the actor has written itself needs no warning. Without such a state, every constant would
+            // get one.
             var known = ValueCheck.of(stored);
             doubts.addAll(result.unverified());
             doubts.removeAll(known.warnings());

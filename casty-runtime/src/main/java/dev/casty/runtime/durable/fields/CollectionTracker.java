@@ -9,6 +9,7 @@ import dev.casty.runtime.durable.tracked.TrackedCollection;
 import dev.casty.runtime.durable.tracked.compared.Difference;
 import dev.casty.runtime.durable.tracked.compared.Elements;
 import dev.casty.runtime.durable.tracked.compared.FieldContents;
+import dev.casty.runtime.durable.tracked.compared.PrivateCollections;
 import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;

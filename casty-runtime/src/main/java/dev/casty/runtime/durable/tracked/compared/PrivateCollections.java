@@ -1,4 +1,4 @@
-package dev.casty.runtime.durable.fields;
+package dev.casty.runtime.durable.tracked.compared;
 
 import dev.casty.runtime.classfile.ClassFile;
 import dev.casty.runtime.classfile.ClassFile.FieldRef;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Knows, for each durable class, which fields get collections that nothing else can reach. Only those may be wrapped,
  * because a change through any other reference would bypass the wrapper's log. Thread-safe.
  */
-final class PrivateCollections {
+public final class PrivateCollections {
 
     /** Without class files, the processor's check of the constructor is all there is, and it lets the field be wrapped. */
     private static final ClassValue<IntPredicate> FROM_CONSTRUCTOR =
@@ -40,17 +40,17 @@ final class PrivateCollections {
 
     private PrivateCollections() {}
 
-    static boolean isFromConstructorPrivate(StateType<?> type, int field) {
+    public static boolean isFromConstructorPrivate(StateType<?> type, int field) {
         return FROM_CONSTRUCTOR.get(type.getClass()).test(field);
     }
 
     /** See {@link EscapeAnalysis#isSharedForLife}. */
-    static boolean isSharedForLife(StateType<?> type, int field) {
+    public static boolean isSharedForLife(StateType<?> type, int field) {
         return SHARED_FOR_LIFE.get(type.getClass()).test(field);
     }
 
     /** With a message, only its handlers count. Otherwise all handlers, hooks and callbacks do. */
-    static boolean isFromHandlerPrivate(StateType<?> type, int field, @Nullable Object message) {
+    public static boolean isFromHandlerPrivate(StateType<?> type, int field, @Nullable Object message) {
         return FROM_HANDLER.get(type.getClass()).test(field)
                 || message != null
                         && fromMessage(type.getClass(), message.getClass()).test(field);
