@@ -320,6 +320,18 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
         }
 
         @Override
+        public Object assigned(Shop actor, int field, Object collection) {
+            return switch (field) {
+                case 0 -> actor.prices = formerValue(collection);
+                case 5 -> actor.mutable = formerValue(collection);
+                case 7 -> actor.points = formerValue(collection);
+                case 9 -> actor.rivals = formerValue(collection);
+                case 13 -> actor.lately = formerValue(collection);
+                default -> null;
+            };
+        }
+
+        @Override
         @SuppressWarnings("unchecked")
         public void write(Shop actor, int field, Packer out) {
             switch (field) {

@@ -196,6 +196,20 @@ public abstract class StateType<A> {
     }
 
     /**
+     * Assigns a former value to a {@linkplain #isCollection collection} field that is neither final nor {@linkplain
+     * #isWrappable wrappable}, and returns it. Leaves any other field alone, and returns null.
+     */
+    public @Nullable Object assigned(A actor, int field, @Nullable Object collection) {
+        return null;
+    }
+
+    /** Restores the static type of a value that was taken from the same field. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    protected static <C> @Nullable C formerValue(@Nullable Object collection) {
+        return (C) collection;
+    }
+
+    /**
      * Returns whether the current value of a field has an order that is not stored, so that it can be recovered only
      * into a sorted collection that the constructor has created.
      */

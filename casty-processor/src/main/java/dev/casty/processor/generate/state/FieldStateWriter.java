@@ -45,6 +45,9 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
             state.addMethod(recorded());
             new CollectionTraitsWriter(codecs.types(), fields).emit(state);
         }
+        if (fields.stream().anyMatch(this::isAssignedWithoutRecorder)) {
+            state.addMethod(assigned());
+        }
         if (fields.stream().anyMatch(this::mayNeedComparator)) {
             state.addMethod(dependsOnInitialOrder());
         }
@@ -174,6 +177,24 @@ record FieldStateWriter(ActorModel actor, List<Field> fields, CodecTable codecs)
         return Detection.isWrapped(codecs.types(), field)
                 ? CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), recorded))
                 : recorded;
+    }
+
+    // @Override
+    // public Object assigned(Book actor, int field, Object collection) {
+    //     return switch (field) {
+    //         case 0 -> actor.bids = formerValue(collection);
+    //         default -> null;
+    //     };
+    private MethodSpec assigned() {
+        return select(
+                perField(actor, "assigned", ClassName.OBJECT).addParameter(ClassName.OBJECT, "collection"),
+                this::isAssignedWithoutRecorder,
+                field -> CodeBlock.of("$L = formerValue(collection)", fieldAccess(field)),
+                "null");
+    }
+
+    private boolean isAssignedWithoutRecorder(Field field) {
+        return isCollection(field) && !field.isFinal() && !Detection.isWrapped(codecs.types(), field);
     }
 
     // @Override

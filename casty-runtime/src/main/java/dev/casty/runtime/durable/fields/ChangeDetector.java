@@ -163,13 +163,13 @@ record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) 
     boolean rollBack(
             A actor, List<Behavior> stack, IntConsumer beforeRestore, Consumer<List<Restored<?>>> replaceStack) {
         var kept = Objects.requireNonNull(state.baselines, "baselines");
-        boolean hasChanged = kept.rollBack(actor, beforeRestore);
+        boolean hasChanged = kept.rollBack(actor, stack, beforeRestore);
         if (isChanged(stack)) {
             var committed = state.readBehaviors(actor, state.behaviors, state.storedBehaviorSignature);
             if (!tryToRestore(stack, committed)) {
                 replaceStack.accept(committed);
             }
-            kept.rollBack(actor, beforeRestore); // the side effects of their constructors
+            kept.rollBack(actor, stack, beforeRestore); // the side effects of their constructors
             hasChanged = true;
         }
         state.recorder.reset();

@@ -10,11 +10,10 @@ import dev.casty.runtime.durable.tracked.compared.Difference;
 import dev.casty.runtime.durable.tracked.compared.Elements;
 import dev.casty.runtime.durable.tracked.compared.FieldContents;
 import dev.casty.runtime.durable.tracked.compared.PrivateCollections;
+import dev.casty.runtime.durable.tracked.field.CollectionField;
 import dev.casty.runtime.durable.tracked.watched.ElementEncoder;
-import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>Otherwise the elements are compared with a shallow copy, the {@link #baseline}.
  * </ol>
  *
- * <p>A collection gets a wrapper only if nothing else can reach it: it is a copy that recovery has made, it is
- * unmodifiable, or it is one of the {@link PrivateCollections}. Any other stays in the field as it is.
- *
  * <p>The whole collection is written the first time, when its type or its ordering changes, and when much of it has
  * changed.
  */
@@ -49,14 +45,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** How many changes keep the baseline after the log was insufficient, which is likely to happen again. */
     private static final short RETAINED_CHANGES = 256;
 
-    private final EditRecorder recorder;
-    private final boolean isWrappable;
-
-    /** The value of the field at the last commit. */
-    private @Nullable Object collection;
-
-    /** A collection that has been assigned since, and that must not be wrapped. */
-    private @Nullable Object shared;
+    final CollectionField<A> collection;
 
     private @Nullable Elements baseline;
     private short retainedChanges;
@@ -66,9 +55,6 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
 
     /** Created on first use. */
     private @Nullable ElementEncoder elements;
-
-    /** Whether the wrapper encodes its elements with another field's codec. */
-    private boolean hasForeignCodec;
 
     /** Whether the journal has other bytes or another order than the baseline, so that edits might not apply. */
     private boolean differsFromJournal;
@@ -84,18 +70,16 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
 
     CollectionTracker(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
         super(type, field, encoder);
-        this.recorder = recorder;
-        isWrappable = type.isWrappable(field) && type.mayHaveImmutableElements(field);
+        collection = new CollectionField<>(type, field, recorder);
     }
 
-    /** Whether the declared type guarantees that a wrapper sees every change. */
     private boolean hasValueElements() {
-        return type.detection(field) == Detection.EDITS;
+        return collection.hasValueElements();
     }
 
     private ElementEncoder elements() {
         if (elements == null) {
-            elements = new ElementEncoder(encoder, recorder.watch(), type.mayHaveImmutableElements(field));
+            elements = new ElementEncoder(encoder, collection.recorder().watch(), type.mayHaveImmutableElements(field));
         }
         return elements;
     }
@@ -104,66 +88,11 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         return FieldContents.of(type, actor, field);
     }
 
-    private @Nullable Object value(A actor) {
-        return type.recorded(actor, field, FieldAccess.READ);
-    }
-
-    /** Returns the value of the field, after wrapping a collection that has been assigned and kept private. */
-    private @Nullable Object current(A actor) {
-        var value = value(actor);
-        if (value != collection) {
-            wrapAssigned(actor, null);
-            value = value(actor);
-        }
-        return isWrappable && recorder.owns(value) ? type.recorded(actor, field, recorder) : value;
-    }
-
-    /** Whether the field has a collection that {@link #wrapAssigned} has yet to decide on. */
-    boolean hasAssigned(A actor) {
-        var value = value(actor);
-        return value != collection && value != shared && canWrap(value);
-    }
-
-    /** Takes the message if only its handler can have assigned the field since the last call, and otherwise null. */
-    void wrapAssigned(A actor, @Nullable Object message) {
-        if (!hasAssigned(actor)) {
-            return;
-        }
-        var value = value(actor);
-        if (isUnmodifiable(value) || PrivateCollections.isFromHandlerPrivate(type, field, message)) {
-            type.recorded(actor, field, recorder);
-        } else {
-            shared = value;
-        }
-    }
-
-    /**
-     * Another actor's wrapper is left alone, because that actor relies on its log. An {@code EnumMap} is short, and its
-     * copy constructor would reject an empty wrapper.
-     */
-    private boolean canWrap(@Nullable Object value) {
-        return isWrappable
-                && value != null
-                && !(value instanceof TrackedCollection)
-                && (hasValueElements() || !(value instanceof EnumMap));
-    }
-
-    private static boolean isUnmodifiable(@Nullable Object value) {
-        return value != null && ElementEncoder.isImmutable(value);
-    }
-
-    /** Takes over the collection that the constructor, recovery or a rollback has left in the field. */
-    private void takeOver(A actor, BooleanSupplier isPrivate) {
-        var value = value(actor);
-        boolean mayWrap = canWrap(value) && (isUnmodifiable(value) || isPrivate.getAsBoolean());
-        moveTo(mayWrap ? type.recorded(actor, field, recorder) : value);
-    }
-
     /** Returns the wrapper that has logged the edits since the last commit, or null if there is none. */
     private @Nullable TrackedCollection log() {
+        var wrapper = collection.wrapper();
         // A field that is declared as a Collection may hold the set of another field.
-        boolean isOwn = isWrappable && recorder.owns(collection) && (hasLegacyEdits || !(collection instanceof Set));
-        return isOwn ? (TrackedCollection) collection : null;
+        return hasLegacyEdits || !(wrapper instanceof Set) ? wrapper : null;
     }
 
     // ---- recovery
@@ -171,7 +100,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     @Override
     void initialize(A actor, @Nullable StoredField stored) {
         refillsInPlace = type.mayBeShared(field) && InitialCollections.claim(this, actor, stored != null);
-        var constructed = value(actor);
+        var constructed = collection.value(actor);
         super.initialize(actor, stored);
         var contents = contents(actor);
         hasLegacyEdits = contents.hasLegacyEdits();
@@ -179,7 +108,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var initial = contents.collection();
         isOrderedByRecovery =
                 isSortedByRecovery || initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED;
-        collection = null;
+        collection.commit(null);
         takeOver(
                 actor,
                 () -> stored == null
@@ -187,9 +116,15 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
                         : initial != constructed);
     }
 
+    private void takeOver(A actor, BooleanSupplier isPrivate) {
+        var before = collection.committed();
+        collection.takeOver(actor, isPrivate);
+        refillsInPlace &= before == null || collection.committed() == before;
+    }
+
     /** Whether this is a hash table that is written whole, or with edits that name their keys. */
     boolean isUnordered() {
-        var table = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
+        var table = CollectionField.unwrap(collection.committed());
         return table != null
                 && (table.getClass() == HashMap.class || table.getClass() == HashSet.class)
                 && (hasValueElements() || encoding != null);
@@ -202,7 +137,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
 
     @Override
     void assign(A actor, StoredField stored) {
-        var original = value(actor);
+        var original = collection.value(actor);
         if (stored.edits.isEmpty() || !hasValueElements() || !tryReplay(actor, stored)) {
             super.assign(actor, stored);
         }
@@ -285,7 +220,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** Makes the field's current collection the one whose edits count. */
     private void follow(A actor) {
         pending = null;
-        moveTo(current(actor));
+        moveTo(collection.current(actor));
         var log = log();
         if (log != null) {
             log.resetEdits();
@@ -293,10 +228,8 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     }
 
     private void moveTo(@Nullable Object current) {
-        refillsInPlace &= collection == null || current == collection;
-        collection = current;
-        shared = null;
-        hasForeignCodec = recorder.hasForeignCodec();
+        refillsInPlace &= collection.committed() == null || current == collection.committed();
+        collection.commit(current);
     }
 
     // ---- change detection
@@ -304,7 +237,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     @Override
     @Nullable
     FieldChange detect(A actor) {
-        var current = current(actor);
+        var current = collection.current(actor);
         if (encoding != null) {
             var change = super.detect(actor);
             if (change == null) {
@@ -312,9 +245,8 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
             }
             return change;
         }
-        var log = current == collection ? log() : null;
-        boolean isLogComplete =
-                (baseline == null || baseline.isImmutable()) && (elements == null || !elements.isStale());
+        var log = current == collection.committed() ? log() : null;
+        boolean isLogComplete = isLogComplete();
         if (log != null && isLogComplete && !log.isEdited()) {
             return null;
         }
@@ -325,7 +257,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
             return logged;
         }
         if (log == null || !isLogComplete || retainedChanges == 0 && !log.needsFullWrite() && isEditable()) {
-            retainedChanges = FieldContents.isEmpty(collection) ? 0 : RETAINED_CHANGES;
+            retainedChanges = FieldContents.isEmpty(collection.committed()) ? 0 : RETAINED_CHANGES;
         }
         if (baseline != null && current != null) {
             return compare(actor, baseline, null);
@@ -339,9 +271,15 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
                         log != null && log.isEdited() ? logged : null);
     }
 
+    /** Whether no element has changed in place, or can, so that a wrapper's log has every change. */
+    private boolean isLogComplete() {
+        return (baseline == null || baseline.isImmutable()) && (elements == null || !elements.isStale());
+    }
+
     /** Returns the logged edits, or null if they can't be written. */
     private @Nullable FieldChange logged(TrackedCollection log) {
-        if (log.needsFullWrite() || log.isEdited() && (hasForeignCodec || differsFromJournal || !isEditable())) {
+        if (log.needsFullWrite()
+                || log.isEdited() && (collection.hasForeignCodec() || differsFromJournal || !isEditable())) {
             return null;
         }
         try {
@@ -359,7 +297,8 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var contents = contents(actor);
         var next = Elements.of(contents, elements());
         // Edits leave a sorted collection unsorted in the journal.
-        boolean losesOrder = contents.collection() != collection && contents.isSorted() && !isSortedByRecovery;
+        boolean losesOrder =
+                contents.collection() != collection.committed() && contents.isSorted() && !isSortedByRecovery;
         if (losesOrder || !next.canFollow(before)) {
             return encodeWhole(actor);
         }
@@ -427,52 +366,50 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** An equal collection counts too, because it may be another field's. */
     @Override
     boolean isChanged(A actor) {
-        return hasValueElements() && current(actor) != collection || super.isChanged(actor);
+        return hasValueElements() && collection.current(actor) != collection.committed() || super.isChanged(actor);
     }
 
+    // ---- rollback
+
     /**
-     * A collection of values that has stayed in the field is refilled in place, so that whatever refers to it stays
-     * attached. Any other is copied, because the handler may have moved it into a field that looks unchanged.
+     * A collection of values that has stayed in the field is refilled in place. Any other is copied, because the handler
+     * may have moved it into a field that looks unchanged. {@link OriginalCollections} finds out whether it has.
      */
     @Override
-    void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
-        boolean hasStayed = current(actor) == collection;
-        var stored = new StoredField(whole, laterEdits, signature());
-        var before = baseline;
+    void rollBack(A actor, StoredField stored) {
+        boolean hasStayed = collection.current(actor) == collection.committed();
         refillsInPlace &= hasStayed;
-        var original = hasStayed && hasValueElements() ? refill(actor, stored) : replace(actor, stored);
-        takeOver(actor, () -> value(actor) != original);
+        if (hasStayed && hasValueElements()) {
+            collection.refillCommitted(actor, () -> assign(actor, stored));
+        } else {
+            collection.assign(actor, CollectionField.unwrap(collection.committed()));
+            assign(actor, stored);
+        }
+    }
+
+    @Override
+    void resumeTracking(A actor, StoredField stored, @Nullable Object original) {
+        var before = baseline;
+        takeOver(actor, () -> collection.value(actor) != CollectionField.unwrap(original));
         startTracking(actor, stored);
         differsFromJournal |= before != null && baseline != null && !baseline.canFollow(before);
     }
 
-    /** Returns the original. Recovery copies a plain collection but refills a wrapper, so a shared one borrows one. */
-    private @Nullable Object refill(A actor, StoredField stored) {
-        var wrapper = canWrap(collection) ? type.recorded(actor, field, recorder) : collection;
-        assign(actor, stored);
-        if (value(actor) == wrapper) {
-            type.recorded(actor, field, FieldAccess.assigning(collection));
-        }
-        return collection;
-    }
-
-    /** Returns the original, which recovery copies once it is unwrapped. */
-    private @Nullable Object replace(A actor, StoredField stored) {
-        var original = collection instanceof TrackedCollection tracked ? tracked.delegate() : collection;
-        type.recorded(actor, field, FieldAccess.assigning(original));
-        assign(actor, stored);
-        return original;
+    @Override
+    boolean mayContainModifiableCollections() {
+        return !hasValueElements() && (encoding != null || !isLogComplete());
     }
 
     @Override
     boolean holdsSequence() {
-        return hasValueElements() && (collection instanceof List || collection instanceof Deque);
+        var committed = collection.committed();
+        return hasValueElements() && (committed instanceof List || committed instanceof Deque);
     }
 
     @Override
     Copy copy(A actor) {
         var log = log();
-        if (encoding != null || baseline == null && (log == null || hasForeignCodec)) {
+        if (encoding != null || baseline == null && (log == null || collection.hasForeignCodec())) {
             return super.copy(actor);
         }
         boolean needsMark = baseline != null && hasOrderMark;

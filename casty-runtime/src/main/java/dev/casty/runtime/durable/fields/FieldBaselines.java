@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.Behavior;
 import dev.casty.StateException;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.spi.StateType;
@@ -22,11 +23,13 @@ final class FieldBaselines<A> {
     /** The approximate size of an array's header and of the reference to it. */
     private static final int EDIT_OVERHEAD_BYTES = 24;
 
+    private final TrackedState<A> state;
     private final List<Baseline> baselines = new ArrayList<>();
 
     /** Copies the fields of an instance that has just been restored. */
-    FieldBaselines(List<FieldTracker<A>> fields, A actor) {
-        fields.forEach(each -> baselines.add(new Baseline(each, actor)));
+    FieldBaselines(TrackedState<A> state, A actor) {
+        this.state = state;
+        state.fields.forEach(each -> baselines.add(new Baseline(each, actor)));
     }
 
     /** Records a change that is being committed. */
@@ -35,16 +38,23 @@ final class FieldBaselines<A> {
     }
 
     /** Restores the fields that have changed, and returns whether there were any. */
-    boolean rollBack(A actor, IntConsumer beforeRestore) {
-        boolean hasChanged = false;
+    boolean rollBack(A actor, List<Behavior> stack, IntConsumer beforeRestore) {
+        var originals = new OriginalCollections<>(state, actor, stack);
+        var restored = new ArrayList<FieldTracker<A>>();
         for (var each : baselines) {
             if (each.tracker.isChanged(actor)) {
                 beforeRestore.accept(each.tracker.field);
-                each.rollBack(actor);
-                hasChanged = true;
+                each.restore(actor);
+                restored.add(each.tracker);
             }
         }
-        return hasChanged;
+        var reattached = originals.putBack(restored, field -> baselines.get(field).whole);
+        for (var each : baselines) {
+            if (restored.contains(each.tracker) || reattached.contains(each.tracker)) {
+                each.tracker.resumeTracking(actor, each.stored(), originals.of(each.tracker));
+            }
+        }
+        return !restored.isEmpty();
     }
 
     private final class Baseline {
@@ -69,8 +79,12 @@ final class FieldBaselines<A> {
             editBytes = 0;
         }
 
-        void rollBack(A actor) {
-            tracker.rollBack(actor, whole, edits);
+        StoredField stored() {
+            return new StoredField(whole, edits, tracker.signature());
+        }
+
+        void restore(A actor) {
+            tracker.rollBack(actor, stored());
             if (tracker.type.numberOf(StateType.CUSTOM) >= 0 && !Arrays.equals(whole, tracker.encode(actor))) {
                 throw new StateException(
                         "a refusal of " + tracker.type.name() + " can't be rolled back, because its @LoadState method"

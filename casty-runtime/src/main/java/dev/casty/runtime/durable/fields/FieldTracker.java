@@ -12,6 +12,7 @@ import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -263,11 +264,28 @@ abstract class FieldTracker<A> {
         }
     }
 
-    /** Sets the field back to the baseline, which is given as a whole value and the edits that followed it. */
-    void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
-        var stored = new StoredField(whole, laterEdits, signature());
+    /** Sets the field back to its committed value. {@link #resumeTracking} must follow. */
+    void rollBack(A actor, StoredField stored) {
         assign(actor, stored);
+    }
+
+    /** Ends a rollback. Takes the collection that the field had at the last commit, if it is a collection field. */
+    void resumeTracking(A actor, StoredField stored, @Nullable Object original) {
         startTracking(actor, stored);
+    }
+
+    /** Whether a collection that can be modified may be nested in the field's value. */
+    boolean mayContainModifiableCollections() {
+        return false;
+    }
+
+    /** Visits the collections and maps that are nested in the field of any instance, at every depth. */
+    final void forEachNestedCollection(A actor, Consumer<Object> visitor) {
+        try {
+            encoder.encode(out -> type.write(actor, field, out.ofField().reportingNested(visitor)));
+        } catch (RuntimeException e) {
+            // A handler that is being rolled back may have left a value that can't be encoded.
+        }
     }
 
     /** Encodes the whole value, whether or not it has changed. */

@@ -28,6 +28,11 @@ class MutableValueTracker<A> extends FieldTracker<A> {
     }
 
     @Override
+    boolean mayContainModifiableCollections() {
+        return true;
+    }
+
+    @Override
     @Nullable
     FieldChange detect(A actor) {
         if (encoding != null) {

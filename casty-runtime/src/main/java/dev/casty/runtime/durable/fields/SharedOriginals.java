@@ -1,8 +1,8 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.runtime.durable.tracked.field.CollectionField;
+import dev.casty.runtime.durable.tracked.field.Refill;
 import dev.casty.spi.StateType;
-import java.util.Collection;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -25,36 +25,22 @@ final class SharedOriginals {
     private SharedOriginals() {}
 
     /** Moves the recovered elements into the original collection, and assigns that to the field again. */
-    static <A> void putBack(FieldTracker<A> tracker, A actor, Object original) {
-        var type = tracker.type;
-        var recovered = type.recorded(actor, tracker.field, FieldAccess.READ);
-        if (recovered == null || recovered == original || isInAField(type, actor, original)) {
-            return;
-        } else if (!type.isWrappable(tracker.field) || recovered.getClass() != original.getClass()) {
-            reportDetached(tracker);
+    static <A> void putBack(CollectionTracker<A> tracker, A actor, Object original) {
+        var recovered = tracker.collection.value(actor);
+        if (recovered == null || recovered == original || isInAField(tracker.type, actor, original)) {
             return;
         }
-        replaceContents(original, recovered);
-        type.recorded(actor, tracker.field, FieldAccess.assigning(original));
+        if (recovered.getClass() == original.getClass() && tracker.collection.assign(actor, original)) {
+            Refill.run(original, recovered);
+        } else {
+            reportDetached(tracker);
+        }
     }
 
     /** Two fields may have started with one collection, and have different stored values. */
     private static <A> boolean isInAField(StateType<A> type, A actor, Object collection) {
         return IntStream.range(0, type.size())
-                .anyMatch(
-                        each -> type.isCollection(each) && type.recorded(actor, each, FieldAccess.READ) == collection);
-    }
-
-    @SuppressWarnings("unchecked") // both are values of the same field
-    private static void replaceContents(Object original, Object recovered) {
-        if (original instanceof Map<?, ?> map) {
-            map.clear();
-            ((Map<Object, Object>) map).putAll((Map<?, ?>) recovered);
-        } else {
-            var elements = (Collection<Object>) original;
-            elements.clear();
-            elements.addAll((Collection<?>) recovered);
-        }
+                .anyMatch(each -> type.isCollection(each) && CollectionField.valueOf(type, actor, each) == collection);
     }
 
     private static void reportDetached(FieldTracker<?> tracker) {

@@ -172,8 +172,8 @@ public final class StateTracker<A> {
      */
     public void wrapAssigned(A actor, @Nullable Object message) {
         for (int field = 0; field < state.fields.size(); field++) {
-            if (state.fields.get(field) instanceof CollectionTracker<A> collection) {
-                collection.wrapAssigned(actor, message);
+            if (state.fields.get(field) instanceof CollectionTracker<A> tracker) {
+                tracker.collection.wrapAssigned(actor, message);
             }
         }
         state.recorder.reset();
@@ -231,7 +231,7 @@ public final class StateTracker<A> {
 
     /** Prepares for {@link #rollBack}. The instance must have no undetected changes. */
     public void keepBaselines(A actor) {
-        state.baselines = new FieldBaselines<>(state.fields, actor);
+        state.baselines = new FieldBaselines<>(state, actor);
     }
 
     /** Like {@link #keepBaselines}, for an instance that is in use. Does nothing if a field has changed, or can't be encoded. */
@@ -405,11 +405,6 @@ public final class StateTracker<A> {
         if (outermost != null) {
             visitor.accept(outermost);
         }
-        try {
-            state.encoder.encode(
-                    out -> state.type.write(actor, field, out.ofField().reportingNested(visitor)));
-        } catch (RuntimeException e) {
-            // A handler that is being rolled back may have left a value that can't be encoded.
-        }
+        state.fields.get(field).forEachNestedCollection(actor, visitor);
     }
 }

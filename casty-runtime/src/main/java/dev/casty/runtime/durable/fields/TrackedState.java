@@ -21,6 +21,7 @@ import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -145,6 +146,18 @@ final class TrackedState<A> implements StateSchema {
         return stack.isEmpty() && Arrays.equals(behaviors, NO_BEHAVIORS)
                 ? null
                 : encoder.encodeIfChanged(out -> write(stack, out), behaviors);
+    }
+
+    /** Visits the collections and maps in the behaviors' fields, at every depth. */
+    void forEachCollection(List<Behavior> stack, Consumer<Object> visitor) {
+        try {
+            encoder.encode(out -> {
+                out.enter(); // only what is nested in a value is reported
+                write(stack, out.reportingNested(visitor));
+            });
+        } catch (RuntimeException e) {
+            // A stack that can't be encoded has changed, and is replaced by the rollback.
+        }
     }
 
     private void write(List<Behavior> stack, Packer out) {

@@ -28,6 +28,6 @@ record UncommittedChanges<A>(TrackedState<A> state) {
 
     /** Change detection would wrap such a collection, while the handler may go on changing it through a local variable. */
     private boolean awaitsWrapper(A actor, FieldTracker<A> field) {
-        return field instanceof CollectionTracker<A> collection && collection.hasAssigned(actor);
+        return field instanceof CollectionTracker<A> tracker && tracker.collection.hasAssigned(actor);
     }
 }

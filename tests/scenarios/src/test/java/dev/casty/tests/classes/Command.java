@@ -19,6 +19,15 @@ record Command(Part part, int operation, int n, boolean fails) {
         return new Command(part, Part.RELEASE, 0, false);
     }
 
+    static Command refuse(Part part, int n) {
+        return new Command(part, Part.REFUSE, n, false);
+    }
+
+    /** Whether the message must leave no trace, because its handler fails or refuses it. */
+    boolean isRolledBack() {
+        return fails || operation == Part.REFUSE;
+    }
+
     static Command show(Part part) {
         return new Command(part, 0, 0, false);
     }

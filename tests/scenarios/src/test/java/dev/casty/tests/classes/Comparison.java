@@ -45,7 +45,7 @@ final class Comparison {
             int changes = 0;
             for (int threshold : List.of(SnapshotJournal.RARELY, SnapshotJournal.OFTEN)) {
                 var journal = new SnapshotJournal(threshold);
-                var script = Script.of(program.parts(), random.split());
+                var script = Script.of(program, random.split());
                 var expected = PlainObject.run(type, script).iterator();
                 var violation = new Comparison(program, type, journal).findViolation(script, expected);
                 if (violation.isPresent()) {
@@ -123,7 +123,7 @@ final class Comparison {
             var causes = causes(e);
             if (e.getCause() instanceof UnhandledMessageException) {
                 actual = PlainObject.UNHANDLED;
-            } else if (command.fails() && causes.contains(Command.FAILURE)) {
+            } else if (command.isRolledBack() && causes.contains(Command.FAILURE)) {
                 actual = Command.FAILURE;
                 hasRestarted = true;
             } else {

@@ -49,6 +49,17 @@ record HeldCollection(Part part, Container container, Handle handle) {
         part.operations(uses);
         changeField(release, Operations.choose(part, container, "items#"));
         part.show(container.show("items#"));
+        if (part.oneIn(2) && (part.survivesRefusal || !part.release.isEmpty())) {
+            addRefusal();
+        }
+    }
+
+    private void addRefusal() {
+        var modify = container.add("items#");
+        var replace = "items# = " + create() + ";";
+        part.refuseAfter(
+                part.release.isEmpty() ? modify : "if (n % 3 > 0) { " + modify + " } if (n % 2 > 0) " + replace);
+        part.survivesRefusal &= handle.kind() != Handle.Kind.ITERATOR;
     }
 
     private void changeField(String release, List<String> operations) {

@@ -64,6 +64,8 @@ final class Holders {
         var route = Route.choose(part, routes.toList());
         var held = HeldCollection.declare(part, isTransient ? widest(route) : Handle.Kind.COLLECTION);
         part.member("~record Box#(String label, " + held.handle().type() + " target) {}");
+        // A rollback doesn't let two fields share a collection, as a restart wouldn't.
+        part.survivesRefusal = isTransient;
         Holder holder;
         if (kind.equals("in a persisted list")) {
             part.member("~List<Box#> boxes# = new ArrayList<>();");

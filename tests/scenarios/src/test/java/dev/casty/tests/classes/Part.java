@@ -1,5 +1,6 @@
 package dev.casty.tests.classes;
 
+import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +24,21 @@ final class Part {
     /** The number of the operation that runs {@link #release}. */
     static final int RELEASE = -1;
 
+    /** The number of the operation that runs {@link #refusedChange}, and then refuses its message. */
+    static final int REFUSE = -2;
+
     String message = "~record Change#(" + COMPONENTS + ") {}";
     String signature = "@On ~String change#(Change# message)";
     String result = "reply";
 
     /** The statements that drop the references which no restart can preserve, or an empty string if there are none. */
     String release = "";
+
+    /** The statements that the actor must roll back in place, or an empty string if the part never refuses. */
+    String refusedChange = "";
+
+    /** Whether the references that {@link #release} drops are still valid after a refusal. */
+    boolean survivesRefusal = true;
 
     /** Whether a callback or a message to the actor itself may still be queued when the handler replies. */
     boolean leavesWork;
@@ -163,6 +173,14 @@ final class Part {
         return operation.endsWith(";") || operation.endsWith("}");
     }
 
+    /** Adds the operation {@link #REFUSE}, unless the defaults keep the changes of a refused message. */
+    void refuseAfter(String statements) {
+        if (program.blueprint().defaults() != Defaults.V1) {
+            refusedChange = statements;
+            program.declareRefusal();
+        }
+    }
+
     void show(String... expressions) {
         shown.addAll(List.of(expressions));
     }
@@ -180,6 +198,10 @@ final class Part {
                 + (isStatement(each) ? "{ " + each + " yield \"done\"; }" : "\"\" + (" + each + ");")));
         if (!release.isEmpty()) {
             cases.add("case " + RELEASE + " -> { " + release + " yield \"released\"; }");
+        }
+        if (!refusedChange.isEmpty()) {
+            cases.add("case " + REFUSE + " -> { " + refusedChange + " throw new " + Program.REFUSAL + "(\""
+                    + Command.FAILURE + "\"); }");
         }
         cases.add("default -> \"\" + " + String.join(" + \" \" + ", shown) + ";");
         var body = new ArrayList<>(prologue);

@@ -71,14 +71,14 @@ final class PlainObject {
         }
     }
 
-    /** Returns the reply. A command that fails is not applied, because the actor must roll it back. */
+    /** Returns the reply. A command that the actor must roll back is not applied. */
     private String apply(Command command) throws ReflectiveOperationException {
         var current = behaviors.getFirst();
         var handler = command.handlerIn(current.getClass());
         if (handler.isEmpty()) {
             return UNHANDLED;
         }
-        if (command.fails()) {
+        if (command.isRolledBack()) {
             return Command.FAILURE;
         }
         var arguments =

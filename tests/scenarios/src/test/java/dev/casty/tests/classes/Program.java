@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 final class Program {
     static final String ACTOR = "Subject";
 
+    static final String REFUSAL = "ArithmeticException";
+
     private static final String IMPORTS = """
         import dev.casty.Behavior;
         import dev.casty.annotation.*;
@@ -58,6 +60,15 @@ final class Program {
     /** Inserts a class directly above the actor's, or at the top if it is in the library, as libraries usually are. */
     void addBase(Layer base) {
         bases.add(base.isInLibrary() ? 0 : bases.size(), base);
+    }
+
+    void declareRefusal() {
+        actor.modifiers = "@Actor(refusals = " + REFUSAL + ".class) @Durable public final";
+    }
+
+    /** Whether a refusal needs a new instance, because a field may have been derived from the state. */
+    boolean restartsAtRefusal() {
+        return listing().contains("transient ");
     }
 
     void addRoot(Layer root) {

@@ -11,7 +11,12 @@ record Script(List<List<Command>> sessions) {
     private static final int MAX_COMMANDS_PER_PART = 12;
     private static final int ARGUMENTS = 12;
 
-    static Script of(List<Part> parts, SplittableRandom random) {
+    /** A command whose argument is a multiple of this is followed by a refusal, if its part has one. */
+    private static final int REFUSAL_INTERVAL = 4;
+
+    static Script of(Program program, SplittableRandom random) {
+        var parts = program.parts();
+        boolean restartsAtRefusal = program.restartsAtRefusal();
         var sessions = new ArrayList<List<Command>>();
         for (int i = 0; i < SESSIONS; i++) {
             var commands = new ArrayList<>(parts.stream().map(Command::show).toList());
@@ -19,7 +24,7 @@ record Script(List<List<Command>> sessions) {
                 commands.addAll(releases(parts, each -> true));
             }
             if (i < SESSIONS - 1) {
-                commands.addAll(changes(parts, random));
+                commands.addAll(changes(parts, restartsAtRefusal, random));
             }
             sessions.add(commands);
         }
@@ -27,16 +32,20 @@ record Script(List<List<Command>> sessions) {
     }
 
     /** They don't end by showing the state, because reading a collection may be what makes Casty notice a change. */
-    private static List<Command> changes(List<Part> parts, SplittableRandom random) {
+    private static List<Command> changes(List<Part> parts, boolean restartsAtRefusal, SplittableRandom random) {
         var commands = new ArrayList<Command>();
         int count = random.nextInt(1, MAX_COMMANDS_PER_PART * parts.size());
         int failing = random.nextInt(3 * count + 1);
         for (int i = 0; i < count; i++) {
             var part = parts.get(random.nextInt(parts.size()));
             int operation = random.nextInt(part.operationCount());
-            commands.add(new Command(part, operation, random.nextInt(ARGUMENTS), i == failing));
+            int n = random.nextInt(ARGUMENTS);
+            commands.add(new Command(part, operation, n, i == failing));
             if (i == failing) {
                 commands.addAll(releases(parts, each -> true));
+            } else if (n % REFUSAL_INTERVAL == 0 && !part.refusedChange.isEmpty()) {
+                commands.add(Command.refuse(part, random.nextInt(ARGUMENTS)));
+                commands.addAll(releases(parts, each -> restartsAtRefusal || each == part && !each.survivesRefusal));
             }
         }
         // The reply to one more command shows that the callbacks and messages before it have been handled.

@@ -1,4 +1,4 @@
-package dev.casty.runtime.durable.fields;
+package dev.casty.runtime.durable.tracked.field;
 
 import dev.casty.codec.Codec;
 import dev.casty.spi.Recorder;
