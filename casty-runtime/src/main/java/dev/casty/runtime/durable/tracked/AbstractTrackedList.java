@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.tracked;
 
+import dev.casty.runtime.durable.tracked.edit.EditLog;
 import dev.casty.runtime.durable.tracked.edit.IndexedEdit;
 import java.util.Collection;
 import java.util.Comparator;
@@ -204,6 +205,15 @@ abstract class AbstractTrackedList<E> extends IndexTrackedCollection<E, List<E>>
     }
 
     private void recordDifferences(@Nullable Object[] before) {
+        var after = delegate.toArray();
+        int differences = 0;
+        for (int index = 0; index < after.length; index++) {
+            differences += after[index] != before[index] ? 1 : 0;
+        }
+        if (EditLog.isBulk(differences, rootSize())) {
+            recordUnknownChange();
+            return;
+        }
         int index = 0;
         for (E element : delegate) {
             if (element != before[index]) {

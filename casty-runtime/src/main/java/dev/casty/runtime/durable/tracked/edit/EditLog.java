@@ -33,6 +33,11 @@ public final class EditLog<C> {
         this.owner = owner;
     }
 
+    /** Whether writing a whole collection is cheaper than logging so many of its elements as replaced. */
+    public static boolean isBulk(int replaced, int size) {
+        return replaced > Math.max(MIN_LIMIT, size / 2);
+    }
+
     public C codec() {
         return codec;
     }
