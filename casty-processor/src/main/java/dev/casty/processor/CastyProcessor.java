@@ -1,6 +1,8 @@
 package dev.casty.processor;
 
 import com.google.auto.service.AutoService;
+import dev.casty.processor.incremental.BuildTool;
+import dev.casty.processor.incremental.IncrementalBuild;
 import java.util.Set;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -17,29 +19,37 @@ import javax.lang.model.element.TypeElement;
 public final class CastyProcessor extends AbstractProcessor {
     private static final String PACKAGE = "dev.casty.annotation.";
 
+    private IncrementalBuild build;
     private RoundProcessor rounds;
     private boolean isUsed;
 
     @Override
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
-        rounds = new RoundProcessor(environment);
+        build = new IncrementalBuild(environment);
+        rounds = new RoundProcessor(environment, build);
+        isUsed = isInEclipse();
     }
 
     /**
      * javac warns about the options of a processor that never runs, as in a test compilation without actors. If there
-     * are options, this processor therefore always runs.
+     * are options, this processor therefore always runs. It also does in Eclipse, where it must notice a change to any
+     * class that an actor's generated code depends on.
      */
     @Override
     public Set<String> getSupportedAnnotationTypes() {
         boolean hasOptions =
                 isInitialized() && getSupportedOptions().stream().anyMatch(processingEnv.getOptions()::containsKey);
-        return Set.of(hasOptions ? "*" : PACKAGE + "*");
+        return Set.of(hasOptions || isInEclipse() ? "*" : PACKAGE + "*");
+    }
+
+    private boolean isInEclipse() {
+        return isInitialized() && BuildTool.of(processingEnv) == BuildTool.ECLIPSE;
     }
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(DefaultsOption.NAME, RoundProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
+        return Set.of(DefaultsOption.NAME, ClassProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
     }
 
     @Override
@@ -57,6 +67,9 @@ public final class CastyProcessor extends AbstractProcessor {
                 .anyMatch(each -> each.getQualifiedName().toString().startsWith(PACKAGE));
         if (isUsed) {
             rounds.processRound(annotations, round);
+        }
+        if (round.processingOver() && isInEclipse()) {
+            rounds = new RoundProcessor(processingEnv, build); // for the next pass
         }
         return false;
     }

@@ -3,12 +3,16 @@ package dev.casty.processor;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.generate.output.GeneratedFile;
+import dev.casty.processor.incremental.BuildTool;
+import dev.casty.processor.incremental.IncrementalBuild;
 import dev.casty.processor.model.declaration.Declaration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.Element;
 import javax.tools.Diagnostic.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the generated files of each round.
@@ -21,11 +25,13 @@ import javax.tools.Diagnostic.Kind;
 final class RoundOutput {
 
     private final ProcessingEnvironment environment;
+    private final IncrementalBuild build;
     private final List<Runnable> postponed = new ArrayList<>();
     private boolean isPostponing;
 
-    RoundOutput(ProcessingEnvironment environment) {
+    RoundOutput(ProcessingEnvironment environment, IncrementalBuild build) {
         this.environment = environment;
+        this.build = build;
     }
 
     /** Writes the files that the previous round has postponed. */
@@ -37,26 +43,30 @@ final class RoundOutput {
 
     /** Announces that this round generates the actor of a saga. */
     void beforeSaga(Declaration saga, ClassName actor) {
-        if (environment.getClass().getName().startsWith("org.eclipse.jdt.internal.compiler.")) {
+        if (build.tool() == BuildTool.ECJ) {
             write(Generator.referenceTo(actor, saga), saga);
             isPostponing = true;
         }
     }
 
     void write(GeneratedFile file, Declaration owner) {
+        write(owner.origin().element(), () -> file.writeTo(build.filer(), environment.getOptions()));
+    }
+
+    /** Reports a failure at the owner, if there is one. */
+    void write(@Nullable Element owner, Writing writing) {
         if (isPostponing) {
-            postponed.add(() -> write(file, owner));
+            postponed.add(() -> write(owner, writing));
             return;
         }
         try {
-            file.writeTo(environment);
+            writing.run();
         } catch (IOException failure) {
-            environment
-                    .getMessager()
-                    .printMessage(
-                            Kind.ERROR,
-                            "cannot write a generated file: " + failure,
-                            owner.origin().element());
+            environment.getMessager().printMessage(Kind.ERROR, "cannot write a generated file: " + failure, owner);
         }
+    }
+
+    interface Writing {
+        void run() throws IOException;
     }
 }

@@ -11,7 +11,6 @@ import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
-import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +64,7 @@ final class KeyReader {
     /** A copy or a wrapper of a dependency may hold state. Without the source, that can't be ruled out. */
     private static boolean isAssignedUnchanged(Compilation compilation, TypeElement actor, VariableElement parameter) {
         var name = parameter.getSimpleName().toString();
-        var source = new ClassSource(new SourceFiles(compilation.elements()), List.of(actor), List.of());
+        var source = new ClassSource(compilation.names().sourceFiles(), List.of(actor), List.of());
         var uses = new FieldUses(name, FieldUses.Shape.CONTAINER);
         var values = source.construction()
                 .flatMap(each -> uses.valuesAssignedIn(each.tokens()))

@@ -2,8 +2,7 @@ package dev.casty.processor.read;
 
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Sagas;
-import java.io.IOException;
-import java.net.URI;
+import dev.casty.processor.read.source.BuildFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
 import javax.annotation.processing.Filer;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
-import javax.tools.StandardLocation;
 
 /**
  * The root folder of the module that a class belongs to: the nearest folder above its source that contains a schema
@@ -35,7 +33,8 @@ public record ModuleFolder(Path path, Path sourceRoot) {
     public static Optional<ModuleFolder> of(Compilation compilation, Element type, Filer filer) {
         var packageName = compilation.elements().getPackageOf(type).getQualifiedName();
         return sourceFolder(compilation, type)
-                .map(folder -> withoutPackage(folder, packageName.toString()))
+                // A package named "test" doesn't make a class a test.
+                .map(folder -> BuildFolders.withoutPackage(folder, packageName.toString()))
                 .or(() -> classOutput(filer)) // some compilers hide their source files
                 .flatMap(ModuleFolder::above);
     }
@@ -54,35 +53,16 @@ public record ModuleFolder(Path path, Path sourceRoot) {
     private static Optional<Path> sourceFolder(Compilation compilation, Element type) {
         // The actor of a saga is generated, possibly outside the module.
         var written = type instanceof TypeElement actor ? Sagas.behind(actor).orElse(actor) : type;
-        return compilation.names().sourceFiles().locationOf(written).flatMap(ModuleFolder::folderOf);
-    }
-
-    private static Optional<Path> folderOf(URI file) {
-        return "file".equals(file.getScheme())
-                ? Optional.ofNullable(Path.of(file).normalize().getParent())
-                : Optional.empty();
+        return compilation
+                .names()
+                .sourceFiles()
+                .locationOf(written)
+                .flatMap(BuildFolders::pathOf)
+                .map(Path::getParent);
     }
 
     private static Optional<Path> classOutput(Filer filer) {
-        try {
-            return folderOf(filer.getResource(StandardLocation.CLASS_OUTPUT, "", "casty.schema")
-                    .toUri());
-        } catch (IOException | IllegalArgumentException | UnsupportedOperationException hidden) {
-            return Optional.empty();
-        }
-    }
-
-    /** A package named {@code test} doesn't make a class a test. */
-    private static Path withoutPackage(Path folder, String packageName) {
-        var root = folder;
-        for (var name : List.of(packageName.split("\\.", -1)).reversed()) {
-            var parent = root.getParent();
-            if (parent == null || !String.valueOf(root.getFileName()).equals(name)) {
-                break;
-            }
-            root = parent;
-        }
-        return root;
+        return new BuildFolders(filer).classOutput();
     }
 
     private static Optional<ModuleFolder> above(Path sourceRoot) {

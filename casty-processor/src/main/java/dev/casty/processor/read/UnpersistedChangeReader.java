@@ -11,7 +11,6 @@ import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
-import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.BitSet;
@@ -57,7 +56,7 @@ public record UnpersistedChangeReader(Compilation compilation, TypeElement type,
             return List.of();
         }
         var classes = TypeHierarchy.of(type).classes();
-        var source = new ClassSource(new SourceFiles(compilation.elements()), classes, List.of());
+        var source = new ClassSource(compilation.names().sourceFiles(), classes, List.of());
         var reader = new UnpersistedChangeReader(compilation, type, source);
         return fields.stream()
                 .flatMap(

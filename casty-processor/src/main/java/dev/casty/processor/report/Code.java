@@ -23,6 +23,7 @@ public enum Code {
     GENERIC_HANDLER("0115", "A handler has type parameters"),
     SAME_ERASURE("0116", "Two message types have the same erasure"),
     RETRY_CONFLICT("0117", "Handlers of one message declare different retry policies"),
+    MISSING_PARAMETER_NAMES("0122", "A class file has no parameter names"),
 
     UNENCODABLE_STATE("0201", "A durable field is not serializable"),
     PRIVATE_STATE("0202", "A durable field is private"),

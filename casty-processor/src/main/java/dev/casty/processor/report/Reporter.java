@@ -4,6 +4,7 @@ import dev.casty.processor.model.declaration.Origin;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import javax.annotation.processing.Messager;
 import javax.tools.Diagnostic.Kind;
 
@@ -15,8 +16,15 @@ public final class Reporter {
     private final Messager messager;
     private final Set<Printed> printed = new HashSet<>();
 
+    private UnaryOperator<Origin> placement = UnaryOperator.identity();
+
     public Reporter(Messager messager) {
         this.messager = messager;
+    }
+
+    /** Sets the function that chooses the position of each later error and warning. */
+    public void placeWith(UnaryOperator<Origin> placement) {
+        this.placement = placement;
     }
 
     /** Prints each violation as an error. */
@@ -31,12 +39,12 @@ public final class Reporter {
 
     private void print(Kind kind, Collection<Violation> violations) {
         violations.stream()
-                .filter(each -> printed.add(new Printed(each.origin(), each.code(), each.summary())))
+                .filter(each -> printed.add(new Printed(placement.apply(each.origin()), each.code(), each.summary())))
                 .forEach(each -> print(kind, KotlinAdvice.apply(each)));
     }
 
     private void print(Kind kind, Violation violation) {
-        var origin = violation.origin();
+        var origin = placement.apply(violation.origin());
         messager.printMessage(
                 kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the pages of {@code docs/errors} against the compiler. {@code -Dcasty.rewrite=true} updates their messages.
@@ -65,6 +66,7 @@ class ErrorPagesTest {
         var page = ErrorPage.of(code);
         var diagnostics = switch (code) {
             case AMBIGUOUS_NAME -> page.failing().withoutSources(folder);
+            case MISSING_PARAMETER_NAMES -> page.failing().againFromClassFiles(folder, "-g:none");
             case LOCAL_MESSAGE -> page.failing().withCluster().javac(folder);
             case MISSING_UNDO -> page.failing().javac(folder, "-Acasty.defaults=3");
             default -> page.failing().javac(folder);
@@ -78,6 +80,13 @@ class ErrorPagesTest {
             assertThat(printed).isEqualTo(page.message());
         }
         assertThat(errors.get(0).code()).isEqualTo(code.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-g", "-parameters"})
+    void eitherOptionKeepsTheParameterNames(String option) {
+        assertThat(ErrorPage.of(Code.MISSING_PARAMETER_NAMES).fixed().againFromClassFiles(folder, option))
+                .isEmpty();
     }
 
     @ParameterizedTest

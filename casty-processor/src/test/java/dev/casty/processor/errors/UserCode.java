@@ -74,6 +74,18 @@ record UserCode(List<String> files, Optional<String> schema) {
         return compile(JAVAC, WrappedProcessor::withoutSources, folder);
     }
 
+    /** Compiles with javac, and then processes the class files, as Gradle does with unchanged classes. */
+    List<CompilerMessage> againFromClassFiles(Path folder, String option) {
+        javac(folder, option);
+        var classes = folder.resolve("classes").toString();
+        var classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
+        var names = files.stream().map(text -> first(TYPE, text)).toList();
+        var found = new DiagnosticCollector<JavaFileObject>();
+        JAVAC.getTask(null, null, found, List.of("-proc:only", "-classpath", classPath, "-d", classes), names, null)
+                .call();
+        return messages(found);
+    }
+
     /** An error or a warning. */
     record CompilerMessage(boolean isError, String message, String line) {
         private static final Pattern CODE = Pattern.compile("^\\[(CASTY-\\d{4})] ");
@@ -119,6 +131,10 @@ record UserCode(List<String> files, Optional<String> schema) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return messages(found);
+    }
+
+    private static List<CompilerMessage> messages(DiagnosticCollector<JavaFileObject> found) {
         return found.getDiagnostics().stream()
                 .filter(each -> each.getKind() != Diagnostic.Kind.NOTE)
                 .map(UserCode::toMessage)

@@ -7,19 +7,19 @@ import dev.casty.processor.model.declaration.Declaration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import javax.annotation.processing.Filer;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.StandardLocation;
 
 /** A source, class or resource file that the processor writes, with exactly one originating element. */
 public sealed interface GeneratedFile {
     /** Writes the file in the form that the build tool needs. */
-    void writeTo(ProcessingEnvironment environment) throws IOException;
+    void writeTo(Filer filer, Map<String, String> options) throws IOException;
 
     record Source(JavaFile file) implements GeneratedFile {
         @Override
-        public void writeTo(ProcessingEnvironment environment) throws IOException {
-            file.writeTo(environment.getFiler());
+        public void writeTo(Filer filer, Map<String, String> options) throws IOException {
+            file.writeTo(filer);
         }
     }
 
@@ -38,9 +38,8 @@ public sealed interface GeneratedFile {
         }
 
         @Override
-        public void writeTo(ProcessingEnvironment environment) throws IOException {
-            var filer = environment.getFiler();
-            if (!BridgeForwarderWriter.isNeeded(environment.getOptions())) {
+        public void writeTo(Filer filer, Map<String, String> options) throws IOException {
+            if (!BridgeForwarderWriter.isNeeded(options)) {
                 writeClass(name, filer);
                 return;
             }
@@ -65,8 +64,7 @@ public sealed interface GeneratedFile {
      */
     record Resource(Declaration owner, String path, String text) implements GeneratedFile {
         @Override
-        public void writeTo(ProcessingEnvironment environment) throws IOException {
-            var filer = environment.getFiler();
+        public void writeTo(Filer filer, Map<String, String> options) throws IOException {
             var element = owner.origin().element();
             try (var out = filer.createResource(StandardLocation.CLASS_OUTPUT, "", "META-INF/" + path, element)
                     .openWriter()) {

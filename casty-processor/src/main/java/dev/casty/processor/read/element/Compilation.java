@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.GeneratedName.State;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.source.InputLog;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
@@ -33,6 +35,20 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
     public boolean isSource(Element element) {
         return Declarations.withEnclosing(element)
                 .anyMatch(each -> each instanceof TypeElement type && sources.contains(qualifiedName(type)));
+    }
+
+    /** Records that the generated code depends on a declaration, and on the supertypes of its class. */
+    public void recordInput(Element element) {
+        var inputs = names.sourceFiles().inputs();
+        inputs.add(element, InputLog.Extent.WHOLE);
+        if (element instanceof TypeElement type && !qualifiedName(type).startsWith("java.")) {
+            TypeHierarchy.of(type).classes().forEach(each -> inputs.add(each, InputLog.Extent.WHOLE));
+        }
+    }
+
+    /** Returns whether Casty has generated a class. */
+    public static boolean isGenerated(TypeElement type) {
+        return Annotations.has(type, KnownTypes.GENERATED);
     }
 
     /** Returns whether the Java source of the class can be read. The stub of a Kotlin class doesn't count. */
@@ -64,6 +80,21 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
     /** Returns whether code in the package of {@code from} can access a class and its enclosing classes. */
     public boolean isTypeVisible(TypeElement type, Element from) {
         return isVisible(type, Declarations.effectiveVisibility(type), from) && !isInCompactFile(type);
+    }
+
+    /** Returns whether generated code in the package of {@code from} can name a class without a warning. */
+    public boolean canReferTo(TypeElement type, Element from) {
+        return isTypeVisible(type, from) && !isAuxiliary(type);
+    }
+
+    /** Returns whether a class is declared in a file with another name. Using it elsewhere causes a lint warning. */
+    public boolean isAuxiliary(TypeElement type) {
+        var topLevel = Declarations.topLevel(type);
+        return !topLevel.getModifiers().contains(Modifier.PUBLIC)
+                && names.sourceFiles()
+                        .locationOf(topLevel)
+                        .filter(file -> !file.toString().endsWith("/" + topLevel.getSimpleName() + ".java"))
+                        .isPresent();
     }
 
     /** Returns a class's effective visibility, or private if code in the package of {@code from} can't access it. */
@@ -108,8 +139,14 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
     /** Returns whether the module of {@code user} already has a class with this name. */
     public boolean isHandwritten(ClassName name, Element user) {
         var existing = elements.getTypeElement(elements.getModuleOf(user), name.canonicalName());
-        // A generated class file from an earlier compilation is about to be replaced, so it is no conflict.
-        return existing != null && (isSource(existing) || !Annotations.has(existing, KnownTypes.GENERATED));
+        // A generated class from an earlier compilation is about to be replaced, so it is no conflict. Eclipse's
+        // builder
+        // compiles it from source, but only a copy that the user has made is outside the folder for generated sources.
+        return existing != null && (!isGenerated(existing) || isSource(existing) && !isInSourceOutput(existing));
+    }
+
+    private boolean isInSourceOutput(TypeElement type) {
+        return names.sourceFiles().locator().isInSourceOutput(type);
     }
 
     public Optional<TypeElement> find(String canonicalName) {

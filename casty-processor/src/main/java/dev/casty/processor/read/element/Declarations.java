@@ -102,6 +102,10 @@ public final class Declarations {
         return Stream.concat(Stream.of(type), classesIn(type));
     }
 
+    public static TypeElement topLevel(TypeElement type) {
+        return type.getEnclosingElement() instanceof TypeElement outer ? topLevel(outer) : type;
+    }
+
     /** Returns an element, followed by the elements around it. */
     public static Stream<Element> withEnclosing(Element element) {
         return Stream.iterate(element, Objects::nonNull, Element::getEnclosingElement);

@@ -35,7 +35,7 @@ public final class RecoveryAnalysis {
         if (durable.fields().isEmpty() && durable.behaviors().isEmpty()) {
             return durable;
         }
-        var files = new SourceFiles(compilation.elements());
+        var files = compilation.names().sourceFiles();
         var source = new ClassSource(
                 files,
                 TypeHierarchy.of(actor).classes(),

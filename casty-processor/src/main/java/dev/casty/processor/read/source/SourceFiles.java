@@ -1,8 +1,11 @@
 package dev.casty.processor.read.source;
 
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.source.InputLog.Extent;
+import dev.casty.processor.read.source.SourceLocator.Source;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,10 +14,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
-import javax.tools.JavaFileObject;
 
 /**
  * Reads the text and the imports of a declaration's source file.
@@ -24,56 +28,65 @@ import javax.tools.JavaFileObject;
  * processing environment.
  */
 public final class SourceFiles {
-    private static final String COMMENT = "//[^\\n]*+|/\\*(?s:.*?)\\*/";
-    private static final Pattern STATEMENT =
-            Pattern.compile("\\G(?:\\s++|;|" + COMMENT + ")*+(package|import)\\b([^;]*+);");
-
     /** Matches a class name with its package, if it has one, or else a literal or a comment. */
-    private static final Pattern CLASS_NAME = Pattern.compile("\"(?:\\\\.|[^\"\\\\\\n])*+\"|" + COMMENT
+    private static final Pattern CLASS_NAME = Pattern.compile("\"(?:\\\\.|[^\"\\\\\\n])*+\"|" + SourceHeader.COMMENT
             + "|(?<![\\p{L}\\p{N}_$.])((?:\\p{Ll}[\\p{L}\\p{N}_]*+\\.)*+\\p{Lu}[\\p{L}\\p{N}_$]*+)");
 
     private final Elements elements;
+    private final SourceLocator locator;
+    private final InputLog inputs = new InputLog();
 
     /** The imports by file, cached because a file may have many declarations and unresolved names. */
-    private final Map<URI, List<String>> cache = new HashMap<>();
+    private final Map<URI, List<String>> imports = new HashMap<>();
 
     private final Map<URI, Tokens> tokens = new HashMap<>();
 
     /** The qualified names of the classes that each file names. Elements would be invalid in the next round. */
     private final Map<URI, List<String>> namedClasses = new HashMap<>();
 
-    public SourceFiles(Elements elements) {
+    public SourceFiles(Elements elements, SourceLocator locator) {
         this.elements = elements;
+        this.locator = locator;
+    }
+
+    public SourceLocator locator() {
+        return locator;
+    }
+
+    public InputLog inputs() {
+        return inputs;
     }
 
     /** Returns imports such as {@code "shop.CartRef"} and {@code "shop.*"}; none if the source is unavailable. */
     public List<String> importsOf(Element element) {
-        return source(element)
-                .map(file -> cache.computeIfAbsent(file.toUri(), any -> importsIn(text(file))))
+        return locator.sourceOf(element)
+                .map(file -> imports.computeIfAbsent(
+                        file.location(), any -> SourceHeader.of(file.text()).imports()))
                 .orElse(List.of());
     }
 
     /** Returns the text of a declaration's file; empty if the source is unavailable. */
     public CharSequence textOf(Element element) {
-        return source(element).map(SourceFiles::text).orElse("");
+        return locator.sourceOf(element).map(Source::text).orElse("");
     }
 
     /** Returns the tokens of a declaration's file; none if the source is unavailable. */
     public Tokens tokensOf(Element element) {
-        return source(element)
-                .map(file -> tokens.computeIfAbsent(file.toUri(), any -> Tokens.of(text(file))))
+        inputs.add(element, Extent.WHOLE);
+        return locator.sourceOf(element)
+                .map(file -> tokens.computeIfAbsent(file.location(), any -> Tokens.of(file.text())))
                 .orElse(Tokens.NONE);
     }
 
     /** Returns the top-level classes outside the JDK that a class's file names; none if the source is unavailable. */
     public List<TypeElement> classesNamedBy(TypeElement type) {
-        return source(type).stream()
-                .flatMap(file -> namedClasses.computeIfAbsent(file.toUri(), any -> classNames(file, type)).stream())
+        return locator.sourceOf(type).stream()
+                .flatMap(file -> namedClasses.computeIfAbsent(file.location(), any -> classNames(file, type)).stream())
                 .flatMap(name -> find(name, type))
                 .toList();
     }
 
-    private List<String> classNames(JavaFileObject file, TypeElement type) {
+    private List<String> classNames(Source file, TypeElement type) {
         var own = elements.getPackageOf(type);
         var prefixes = Stream.concat(
                         Stream.of(own.isUnnamed() ? "" : own.getQualifiedName() + "."),
@@ -86,7 +99,7 @@ public final class SourceFiles {
                 .map(each -> each.substring(each.lastIndexOf('.') + 1))
                 .toList();
         return CLASS_NAME
-                .matcher(text(file))
+                .matcher(file.text())
                 .results()
                 .map(match -> match.group(1))
                 .filter(Objects::nonNull)
@@ -99,6 +112,51 @@ public final class SourceFiles {
                 .toList();
     }
 
+    /**
+     * Returns the classes outside the JDK that the class files of a top-level class name, including those of its nested
+     * and anonymous classes. Returns empty unless this module has readable class files for it.
+     */
+    public Optional<List<TypeElement>> classesCompiledInto(TypeElement type) {
+        var outermost = locator.outputFileOf(ClassName.get(type));
+        if (outermost.isEmpty()) {
+            return Optional.empty();
+        }
+        var names = new ArrayList<String>();
+        try {
+            for (var each : withNested(outermost.get(), type)) {
+                names.addAll(ClassReferences.in(each));
+            }
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+        return Optional.of(names.stream()
+                .map(each -> each.replace('$', '.'))
+                .distinct()
+                .filter(each -> !each.startsWith("java.") && SourceVersion.isName(each))
+                .flatMap(each -> find(each, type))
+                .toList());
+    }
+
+    private static List<Path> withNested(Path classFile, TypeElement type) {
+        var name = Pattern.compile(Pattern.quote(type.getSimpleName().toString()) + "(\\$[^$].*)?\\.class");
+        return BuildFolders.children(Objects.requireNonNull(classFile.getParent(), "folder"))
+                .filter(each -> name.matcher(each.getFileName().toString()).matches())
+                .toList();
+    }
+
+    /** Returns the top-level classes in the package of a class. Eclipse's builder lists none, so its folder is read too. */
+    public Stream<TypeElement> classesBeside(TypeElement type) {
+        var home = elements.getPackageOf(type);
+        var inFolder = locator.classFileOf(type).map(Path::getParent).stream()
+                .flatMap(BuildFolders::children)
+                .map(each -> each.getFileName().toString())
+                .filter(each -> each.matches("[^$-]+\\.class"))
+                .map(each -> ClassName.get(home.getQualifiedName().toString(), each.replace(".class", "")))
+                .flatMap(each -> find(each.canonicalName(), type));
+        return Stream.concat(ElementFilter.typesIn(home.getEnclosedElements()).stream(), inFolder)
+                .distinct();
+    }
+
     /** Returns the class with this name, if the module of {@code user} can see one. */
     public Stream<TypeElement> find(String qualifiedName, TypeElement user) {
         return Stream.ofNullable(elements.getTypeElement(elements.getModuleOf(user), qualifiedName));
@@ -106,36 +164,6 @@ public final class SourceFiles {
 
     /** Returns the location of a declaration's file; empty if the source is unavailable. */
     public Optional<URI> locationOf(Element element) {
-        return source(element).map(JavaFileObject::toUri);
-    }
-
-    private Optional<JavaFileObject> source(Element element) {
-        try {
-            return Optional.ofNullable(elements.getFileObjectOf(element))
-                    .filter(file -> file.getKind() == JavaFileObject.Kind.SOURCE);
-        } catch (UnsupportedOperationException | IllegalArgumentException | FileSystemNotFoundException hidden) {
-            return Optional.empty(); // ECJ throws the last one for a class in a jar
-        }
-    }
-
-    private static CharSequence text(JavaFileObject file) {
-        try {
-            return file.getCharContent(true);
-        } catch (IOException unreadable) {
-            return "";
-        }
-    }
-
-    /** Returns a file's imports, except static and module imports. */
-    static List<String> importsIn(CharSequence source) {
-        var found = new ArrayList<String>();
-        var statement = STATEMENT.matcher(source);
-        while (statement.find()) {
-            var name = statement.group(2).replaceAll(COMMENT, " ").strip();
-            if (statement.group(1).equals("import") && !name.matches("(static|module)\\s(?s:.*)")) {
-                found.add(name.replaceAll("\\s", ""));
-            }
-        }
-        return found;
+        return locator.sourceOf(element).map(Source::location);
     }
 }

@@ -8,6 +8,7 @@ import dev.casty.processor.model.ExceptionModel.Part;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.ParameterNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,9 +127,21 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
             var named = remaining.stream()
                     .filter(each -> each.getSimpleName().equals(parameter.getSimpleName()))
                     .findFirst();
-            return (named.isPresent() || compilation.isSource(parameter) ? named.stream() : remaining.stream())
+            return (named.isPresent() || hasReliableName(parameter) ? named.stream() : remaining.stream())
                     .filter(each -> type(each.asType()).equals(type))
                     .findFirst();
+        }
+
+        /** A class of this module must match as it does in a full build, which compiles it from source. */
+        private boolean hasReliableName(VariableElement parameter) {
+            return parameter.getEnclosingElement() instanceof ExecutableElement constructor
+                    && (compilation.isSource(parameter)
+                            || !compilation
+                                    .names()
+                                    .sourceFiles()
+                                    .textOf(parameter)
+                                    .isEmpty())
+                    && !ParameterNames.areMissing(compilation, constructor);
         }
 
         /** Returns the accessor or field through which code in the actor's package can read the value. */

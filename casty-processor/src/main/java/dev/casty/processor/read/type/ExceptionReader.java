@@ -74,21 +74,21 @@ public record ExceptionReader(Compilation compilation, TypeReader types, TypeTab
         return compilation.isTypeVisible(type, actor) ? Refusal.Kind.VALID : Refusal.Kind.HIDDEN;
     }
 
-    private static Stream<TypeElement> concreteClasses(TypeElement type) {
+    static Stream<TypeElement> concreteClasses(TypeElement type) {
         return SealedTypes.expand(type).leaves().stream().filter(each -> !SealedTypes.isAbstract(each));
     }
 
     /** Returns the exceptions sorted by name, and adds the types of their fields to the type table. */
     public List<ExceptionModel> read(TypeHierarchy hierarchy, List<TypeElement> behaviors) {
         var found = new LinkedHashSet<TypeElement>();
-        hierarchy.classes().forEach(each -> found.addAll(declared(each)));
-        behaviors.forEach(
-                behavior -> TypeHierarchy.of(behavior).classes().forEach(each -> found.addAll(declared(each))));
+        hierarchy.classes().forEach(each -> found.addAll(declared(compilation, each)));
+        behaviors.forEach(behavior ->
+                TypeHierarchy.of(behavior).classes().forEach(each -> found.addAll(declared(compilation, each))));
         found.addAll(
                 new ThrowStatements(compilation.elements(), compilation.names().sourceFiles()).in(actor));
         found.addAll(KotlinExceptions.of(compilation, actor));
         Declarations.withEnclosing(actor).forEach(each -> found.addAll(encoded(each)));
-        found.addAll(ReachableExceptions.of(compilation, actor, hierarchy));
+        found.addAll(new ReachableExceptions(compilation, actor).all());
         var refusals = new LinkedHashSet<TypeElement>();
         forEachRefusal((type, origin) -> concreteClasses(type).forEach(refusals::add));
         var userDefined = found.stream()
@@ -102,7 +102,7 @@ public record ExceptionReader(Compilation compilation, TypeReader types, TypeTab
                 .toList();
     }
 
-    private List<TypeElement> declared(TypeElement type) {
+    static List<TypeElement> declared(Compilation compilation, TypeElement type) {
         return ElementFilter.methodsIn(type.getEnclosedElements()).stream()
                 .flatMap(each -> each.getThrownTypes().stream())
                 .flatMap(each -> compilation.classOf(each).stream())
@@ -131,6 +131,7 @@ public record ExceptionReader(Compilation compilation, TypeReader types, TypeTab
     }
 
     private Optional<ExceptionModel> model(TypeElement type) {
+        compilation.recordInput(type);
         var name = ClassName.get(type);
         var stableName = StableNames.ofClass(type);
         if (table.hasCodec(type, actor)) {

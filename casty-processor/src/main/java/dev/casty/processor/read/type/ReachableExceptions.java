@@ -8,18 +8,18 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.InputLog.Extent;
 import dev.casty.processor.read.source.SourceFiles;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.Modifier;
-import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 
 /**
@@ -27,8 +27,8 @@ import javax.lang.model.element.TypeElement;
  * starts at the actor's source files, and follows the classes that each file names. It stops at other actors, which
  * register their own exceptions, and at generated code.
  *
- * <p>Another module of the application has no sources, and neither has most of an incremental build. For such a class,
- * all exceptions of its package are candidates.
+ * <p>If the source of one of the module's classes can't be found, its class files stand in for it. For a class in another
+ * module of the application, all exceptions of its package are candidates.
  */
 final class ReachableExceptions {
     /** Packages that share this many leading names with the actor's belong to the application. */
@@ -41,42 +41,67 @@ final class ReachableExceptions {
     private final Queue<TypeElement> pending = new ArrayDeque<>();
     private final Set<TypeElement> found = new LinkedHashSet<>();
 
-    private ReachableExceptions(Compilation compilation, TypeElement actor) {
+    /** The exceptions that are named by a class on which generated code can depend. */
+    private final Set<TypeElement> tracked = new HashSet<>();
+
+    ReachableExceptions(Compilation compilation, TypeElement actor) {
         this.compilation = compilation;
         this.actor = actor;
         files = compilation.names().sourceFiles();
+        TypeHierarchy.of(actor).classes().forEach(this::add);
+        while (!pending.isEmpty()) {
+            visit(pending.remove());
+        }
     }
 
-    static List<TypeElement> of(Compilation compilation, TypeElement actor, TypeHierarchy hierarchy) {
-        var search = new ReachableExceptions(compilation, actor);
-        hierarchy.classes().forEach(each -> search.add(topLevel(each)));
-        while (!search.pending.isEmpty()) {
-            search.visit(search.pending.remove());
-        }
-        return search.found.stream().filter(each -> !search.isAuxiliary(each)).toList();
+    List<TypeElement> all() {
+        return found.stream().filter(each -> !compilation.isAuxiliary(each)).toList();
+    }
+
+    /** Returns the exceptions that an incremental build would have missed, if they had been added after the actor. */
+    List<TypeElement> untracked() {
+        return all().stream().filter(each -> !tracked.contains(each)).toList();
     }
 
     private void add(TypeElement type) {
-        if (seen.add(type) && !isGenerated(type)) {
-            pending.add(type);
+        var topLevel = Declarations.topLevel(type);
+        if (seen.add(topLevel) && !isGenerated(topLevel)) {
+            pending.add(topLevel);
         }
     }
 
     private void visit(TypeElement type) {
+        files.inputs().add(type, Extent.NAMES);
         if (files.locationOf(type).isPresent()) {
-            addExceptions(Declarations.withNested(type));
-            found.addAll(new ThrowStatements(compilation.elements(), files).in(type));
-            files.classesNamedBy(type).stream()
-                    .filter(each -> !Annotations.has(each, KnownTypes.ACTOR) && !Sagas.isSaga(each))
-                    .forEach(this::add);
+            follow(type, files.classesNamedBy(type), new ThrowStatements(compilation.elements(), files).in(type));
+            return;
+        }
+        var compiled =
+                KotlinClass.isKotlin(type) ? Optional.<List<TypeElement>>empty() : files.classesCompiledInto(type);
+        if (compiled.isPresent()) {
+            follow(type, compiled.get(), exceptions(compiled.get().stream()));
         } else if (isOfApplication(type) && seen.add(KotlinClass.packageOf(type))) {
-            addExceptions(Declarations.classesIn(KotlinClass.packageOf(type)));
+            found.addAll(exceptions(files.classesBeside(type).flatMap(Declarations::withNested)));
         }
     }
 
-    private void addExceptions(Stream<TypeElement> classes) {
-        classes.filter(each -> TypeHierarchy.of(each).contains(KnownTypes.THROWABLE))
-                .forEach(found::add);
+    private void follow(TypeElement type, List<TypeElement> named, List<TypeElement> thrown) {
+        found.addAll(exceptions(Declarations.withNested(type)));
+        found.addAll(thrown);
+        if (compilation.canReferTo(type, actor)) {
+            tracked.addAll(exceptions(Declarations.withNested(type)));
+            tracked.addAll(thrown);
+        }
+        named.stream().filter(each -> !isActor(Declarations.topLevel(each))).forEach(this::add);
+    }
+
+    private static boolean isActor(TypeElement type) {
+        return Annotations.has(type, KnownTypes.ACTOR) || Sagas.isSaga(type);
+    }
+
+    private static List<TypeElement> exceptions(Stream<TypeElement> classes) {
+        return classes.filter(each -> TypeHierarchy.of(each).contains(KnownTypes.THROWABLE))
+                .toList();
     }
 
     private boolean isOfApplication(TypeElement type) {
@@ -94,24 +119,9 @@ final class ReachableExceptions {
                 .toList();
     }
 
-    /** Generated code that used a class from a file with another name would cause a lint warning. */
-    private boolean isAuxiliary(TypeElement exception) {
-        var type = topLevel(exception);
-        return !type.getModifiers().contains(Modifier.PUBLIC)
-                && files.locationOf(type)
-                        .filter(file -> !file.toString().endsWith("/" + type.getSimpleName() + ".java"))
-                        .isPresent();
-    }
-
     private static boolean isGenerated(TypeElement type) {
         return type.getAnnotationMirrors().stream()
                 .anyMatch(each ->
                         each.getAnnotationType().asElement().getSimpleName().contentEquals("Generated"));
-    }
-
-    private static TypeElement topLevel(TypeElement type) {
-        return type.getNestingKind() != NestingKind.TOP_LEVEL && type.getEnclosingElement() instanceof TypeElement outer
-                ? topLevel(outer)
-                : type;
     }
 }

@@ -97,6 +97,7 @@ public final class TypeReader {
 
     /** Records that generated code uses a declaration, which may be deprecated or in the unnamed package. */
     public void recordUse(Element element) {
+        compilation.recordInput(element);
         if (element instanceof TypeElement type
                 && ClassName.get(type).packageName().isEmpty()) {
             unqualifiable.add(ClassName.get(type).topLevelClassName().simpleName());

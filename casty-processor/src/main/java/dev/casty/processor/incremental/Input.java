@@ -1,0 +1,78 @@
+package dev.casty.processor.incremental;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.source.InputLog.Extent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+
+/** A top-level class from which code was generated, with a checksum of what mattered in it. */
+record Input(ClassName type, Extent extent, int checksum) {
+    /** The words that decide which classes a file names, and which of them it throws. */
+    private static final Pattern OUTLINE =
+            Pattern.compile("\\b(?:\\p{Lu}[\\p{L}\\p{N}_$]*|throw|refuse|fail|failedFuture|completeExceptionally)\\b");
+
+    static Input of(Compilation compilation, ClassName type, Extent extent) {
+        var parts = compilation.find(type.canonicalName()).map(each -> contents(compilation, each, extent));
+        return new Input(type, extent, parts.map(List::hashCode).orElse(0));
+    }
+
+    boolean hasChanged(Compilation compilation) {
+        return !equals(of(compilation, type, extent));
+    }
+
+    /** The result must not depend on whether the compiler reads the class from its source or from its class file. */
+    private static List<?> contents(Compilation compilation, TypeElement type, Extent extent) {
+        var files = compilation.names().sourceFiles();
+        var text = files.textOf(type).toString();
+        if (Compilation.isGenerated(type)) {
+            return List.of();
+        } else if (text.isEmpty()) {
+            return files.locator().classFileOf(type).flatMap(Input::checksum).stream()
+                    .toList();
+        }
+        var named = files.classesNamedBy(type).stream().map(Compilation::qualifiedName);
+        var words = extent == Extent.WHOLE
+                ? Stream.concat(Stream.of(text), annotationValues(type))
+                : OUTLINE.matcher(text).results().map(MatchResult::group);
+        return Stream.concat(named.filter(each -> !each.matches(".*(Ref|Context)")), words)
+                .toList();
+    }
+
+    /** An annotation may take its value from a constant in another file. */
+    private static Stream<String> annotationValues(TypeElement type) {
+        return Declarations.withNested(type)
+                .flatMap(each -> Stream.<Element>concat(Stream.of(each), each.getEnclosedElements().stream()))
+                .flatMap(each -> each.getAnnotationMirrors().stream())
+                .filter(each -> each.getAnnotationType().toString().startsWith("dev.casty."))
+                .flatMap(each -> each.getElementValues().values().stream())
+                .map(each -> each.getValue())
+                .filter(each -> each instanceof String || each instanceof Number)
+                .map(String::valueOf)
+                .distinct()
+                .sorted();
+    }
+
+    private static Optional<Integer> checksum(Path classFile) {
+        var outer = classFile.getFileName().toString().replace(".class", "");
+        try (var siblings = Files.newDirectoryStream(classFile.getParent(), "{" + outer + "," + outer + "$*}.class")) {
+            int sum = 0;
+            for (var each : siblings) {
+                sum += Arrays.hashCode(Files.readAllBytes(each));
+            }
+            return Optional.of(sum);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+}
