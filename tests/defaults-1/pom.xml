@@ -12,7 +12,7 @@
   <artifactId>casty-defaults-1</artifactId>
 
   <name>Casty Tests of Defaults 1</name>
-  <description>Pins the behavior of actors that are compiled without -Acasty.defaults.</description>
+  <description>Pins the behavior of actors that are compiled with version 1 of the defaults.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

@@ -125,6 +125,11 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
     }
 
     @Override
+    public boolean hasImplicitDefaults() {
+        return true;
+    }
+
+    @Override
     public ActorFactory<Shop> factory(Unpacker in) {
         return switch (Arguments.begin(in)) {
             case "" -> {

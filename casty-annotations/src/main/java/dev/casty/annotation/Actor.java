@@ -47,4 +47,15 @@ public @interface Actor {
      * <p>An exception from a hook, a continuation or an {@code @OnResult} method is always a failure.
      */
     Class<? extends Throwable>[] refusals() default {};
+
+    /**
+     * The version of the defaults with which the actor runs, from 1 to 3. A new class should have 3. With version 1,
+     * {@code ctx.refuse} keeps a durable handler's changes, and a failing delivery is given up. A version never changes
+     * its meaning.
+     *
+     * <p>If omitted, the compiler option {@code -Acasty.defaults} selects the version. Without either, it is 1, and the
+     * compiler and the log report that for a durable actor. Wherever the documentation names a value of that option,
+     * this element has the same effect.
+     */
+    int defaults() default 0;
 }

@@ -43,4 +43,7 @@ public @interface Saga {
      * back and fails without a retry.
      */
     Class<? extends Throwable>[] refusals() default {};
+
+    /** The version of the defaults with which the saga is compiled and runs; see {@link Actor#defaults}. */
+    int defaults() default 0;
 }

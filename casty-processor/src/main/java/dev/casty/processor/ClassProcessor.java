@@ -9,6 +9,7 @@ import dev.casty.processor.generate.SagaWriter;
 import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.Origin;
@@ -64,19 +65,18 @@ final class ClassProcessor {
     private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
     private final SchemaGate schemaGate;
     private final SharedCodecs sharedCodecs = new SharedCodecs();
-    private final int defaults;
+    private final ImplicitDefaults implicitDefaults = new ImplicitDefaults();
 
     /** The actors to include in the diagram, by name. */
     private final Map<String, ActorModel> diagramActors = new LinkedHashMap<>();
 
     private final Map<String, UnionModel> diagramUnions = new LinkedHashMap<>();
 
-    ClassProcessor(ProcessingEnvironment environment, Reporter reporter, int defaults) {
+    ClassProcessor(ProcessingEnvironment environment, Reporter reporter, Defaults moduleDefaults) {
         this.environment = environment;
         this.reporter = reporter;
-        this.defaults = defaults;
         tool = BuildTool.of(environment);
-        schemaGate = new SchemaGate(environment, defaults);
+        schemaGate = new SchemaGate(environment, moduleDefaults);
     }
 
     /** Takes whether the class has already been deferred by one round. */
@@ -96,10 +96,7 @@ final class ClassProcessor {
         if (!wasDeferred && LombokChanges.arePendingFor(type, compilation.elements())) {
             // Lombok may fix whatever looks wrong now, so report nothing yet.
             return new ClassResult(
-                    actor.declaration(),
-                    false,
-                    List.of(),
-                    () -> Generator.generate(actor, false, defaults, sharedCodecs));
+                    actor.declaration(), false, List.of(), () -> Generator.generate(actor, false, sharedCodecs));
         }
         var violations = violationsOf(type, actor, compilation);
         if (actor.resolved()) {
@@ -115,10 +112,7 @@ final class ClassProcessor {
         // Schema violations don't affect code generation.
         var errors = isValid ? schemaGate.check(actor, compilation) : violations;
         return new ClassResult(
-                actor.declaration(),
-                actor.resolved(),
-                errors,
-                () -> Generator.generate(actor, isValid, defaults, sharedCodecs));
+                actor.declaration(), actor.resolved(), errors, () -> Generator.generate(actor, isValid, sharedCodecs));
     }
 
     /** Missing parameter names come alone, because they would cause misleading errors about fields. */
@@ -196,6 +190,7 @@ final class ClassProcessor {
     /** The notes have no position, because tools would show a positioned note as a problem in the class. */
     private void reportNotes(TypeElement type, ActorModel actor, Compilation compilation) {
         reporter.warn(KotlinWarnings.of(actor));
+        implicitDefaults.add(type, actor);
         Generator.hints(actor).forEach(this::note);
         if (tool.isIncremental() && storesOrSends(actor, compilation)) {
             noteUntracked(actor, UntrackedExceptions.of(compilation, type, actor));
@@ -220,6 +215,9 @@ final class ClassProcessor {
     /** Called in the last round. */
     void finish(boolean hasErrors, Compilation compilation) {
         schemaGate.finish(hasErrors, compilation);
+        // An empty schema file suggests a new project. An update of one gets the note, so that it passes with -Werror.
+        var kind = schemaGate.hasReportedEmptyFile() ? Kind.WARNING : Kind.NOTE;
+        implicitDefaults.message().ifPresent(each -> environment.getMessager().printMessage(kind, each));
         if (prints("diagram")) {
             note(DiagramWriter.write(diagramActors.values(), diagramUnions.values()));
         }

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.MisplacedAnnotationReader;
 import dev.casty.processor.read.element.Compilation;
@@ -43,7 +44,7 @@ final class RoundProcessor {
     private final PlacementValidator placementValidator = new PlacementValidator();
     private final ClassProcessor classes;
     private final RoundOutput output;
-    private final int defaults;
+    private final Defaults defaults;
 
     /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
     private final Set<String> sources = new LinkedHashSet<>();

@@ -9,6 +9,7 @@ import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.evolution.UnmigratedMessageRule;
 import dev.casty.processor.evolution.UnnoticedChangeRule;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Declaration;
@@ -25,7 +26,7 @@ import dev.casty.processor.schema.SchemaFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,32 +53,28 @@ final class SchemaGate {
     private final ProcessingEnvironment environment;
     private final Optional<Path> named;
     private final boolean isUpdating;
-    private final int defaults;
-    /** The kind of remark about a missing file or a deleted class. */
-    private final Kind missingSeverity;
-
+    private final Defaults moduleDefaults;
     private final SchemaUpdates updates;
 
     /** The contents of each file; empty if it is unusable, which is reported once. */
     private final Map<Path, Optional<Baseline>> baselines = new HashMap<>();
 
     /** Printed in the last round, because with {@code -Werror} a warning would end processing early. */
-    private final Set<Remark> remarks = new LinkedHashSet<>();
+    private final Map<String, Kind> remarks = new LinkedHashMap<>();
 
     /** The actors that a file has facts about. */
     private final Set<String> described = new HashSet<>();
 
-    private record Remark(Kind kind, String text) {}
+    private boolean hasReportedEmptyFile;
 
     /** The check of one class against the file that covers it. */
     private interface Comparison {
         List<Violation> with(SchemaFile file, Baseline baseline);
     }
 
-    SchemaGate(ProcessingEnvironment environment, int defaults) {
+    SchemaGate(ProcessingEnvironment environment, Defaults moduleDefaults) {
         this.environment = environment;
-        this.defaults = defaults;
-        missingSeverity = defaults > DefaultsOption.ORIGINAL ? Kind.WARNING : Kind.NOTE;
+        this.moduleDefaults = moduleDefaults;
         var options = environment.getOptions();
         named = Optional.ofNullable(options.get(FILE))
                 .filter(each -> !each.isBlank())
@@ -100,7 +97,7 @@ final class SchemaGate {
         var violations =
                 check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
         if (actor.durability() instanceof Durable) {
-            reportMissingFile(actor.declaration(), compilation);
+            reportMissingFile(actor.declaration(), actor.defaults(), compilation);
         }
         if (!described.contains(ActorFacts.subject(actor))) {
             // Only a note, because the messages may be newer than the migration, or the migration long finished.
@@ -110,14 +107,14 @@ final class SchemaGate {
         return violations;
     }
 
-    private void reportMissingFile(Declaration declaration, Compilation compilation) {
+    private void reportMissingFile(Declaration declaration, Defaults defaults, Compilation compilation) {
         if (named.isEmpty()
                 && !isUpdating
                 && fileOfExternalSource(declaration, compilation).isEmpty()) {
             ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler())
                     .filter(each -> !each.isTest() && fileIn(each).isEmpty())
                     .ifPresent(each -> addRemark(
-                            missingSeverity,
+                            missingSeverity(defaults.version()),
                             "[" + Code.UNUSABLE_SCHEMA
                                     + "] changes that make stored states unreadable are not detected, because "
                                     + each.path().resolve(FILE)
@@ -247,7 +244,7 @@ final class SchemaGate {
             }
             return List.of();
         }
-        var unnoticed = new UnnoticedChangeRule(evolution, defaults);
+        var unnoticed = new UnnoticedChangeRule(evolution);
         unnoticed.olderDefaults().ifPresent(this::warn);
         var findings = SchemaRules.check(evolution, named.isPresent());
         if (!findings.incompatibilities().isEmpty()) {
@@ -263,15 +260,17 @@ final class SchemaGate {
         }
         report(unnoticed, file);
         var unmigrated = UnmigratedMessageRule.ofNewMigrations(evolution);
-        if (!unmigrated.isEmpty() && (!isUpdating || defaults >= 3)) {
+        if (!unmigrated.isEmpty() && (!isUpdating || actor.defaults().version() >= 3)) {
             return unmigrated;
         }
         if (!isUpdating) {
+            hasReportedEmptyFile |=
+                    baseline.schema().facts().isEmpty() && !findings.omissions().isEmpty();
             return omissions(evolution, findings, compilation);
         }
         // Once the file has the new version, it no longer shows which messages are older.
         var consequence = "this warning is not repeated, because " + file.name() + " now records the migration";
-        unmigrated.forEach(each -> warn(each.because(consequence, "-Acasty.defaults=3 rejects such an update")));
+        unmigrated.forEach(each -> warn(each.because(consequence, "version 3 of the defaults rejects such an update")));
         if (!now.facts().isEmpty()) {
             var facts =
                     new NullMarks(evolution).marked().with(findings.waivers()).with(unnoticed.newLines());
@@ -337,8 +336,19 @@ final class SchemaGate {
         addRemark(Kind.NOTE, risk + ". Compile once with -A" + UPDATE + "=true");
     }
 
+    /** Returns the kind of remark about a missing file or a deleted class. */
+    private static Kind missingSeverity(int defaults) {
+        return defaults > Defaults.ORIGINAL ? Kind.WARNING : Kind.NOTE;
+    }
+
+    /** Classes with different defaults can cause the same remark, which is then printed once, as a warning. */
     private void addRemark(Kind kind, String text) {
-        remarks.add(new Remark(kind, text));
+        remarks.merge(text, kind, (first, second) -> first == Kind.WARNING ? first : second);
+    }
+
+    /** Returns whether an actor has had an error or a warning because its file is still empty. */
+    boolean hasReportedEmptyFile() {
+        return hasReportedEmptyFile;
     }
 
     /** Called in the last round. */
@@ -346,10 +356,13 @@ final class SchemaGate {
         if (!hasErrors && named.isEmpty()) { // a named file may be shared with modules that the compiler can't see
             baselines.values().stream()
                     .flatMap(Optional::stream)
-                    .flatMap(each -> RemovedActors.in(each.schema(), new SourceDeclarationLookup(compilation)).stream())
-                    .forEach(each -> addRemark(missingSeverity, each));
+                    .flatMap(
+                            each -> RemovedActors.in(
+                                    each.schema(), new SourceDeclarationLookup(compilation), moduleDefaults.version())
+                                    .stream())
+                    .forEach(each -> addRemark(missingSeverity(each.defaults()), each.message()));
         }
-        remarks.forEach(each -> environment.getMessager().printMessage(each.kind(), each.text()));
+        remarks.forEach((text, kind) -> environment.getMessager().printMessage(kind, text));
         if (!hasErrors) {
             updates.writeOnSuccess(compilation.sources());
         }

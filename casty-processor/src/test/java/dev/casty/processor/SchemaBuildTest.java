@@ -52,8 +52,10 @@ class SchemaBuildTest {
     }
 
     private List<String> compile(Processor processor, Sources sources, String... options) {
+        var all = new ArrayList<>(List.of("-Acasty.defaults=1"));
+        all.addAll(List.of(options));
         var compiled = Compiler.JAVAC.compile(
-                sources.files(), module.resolve("out"), Compiler.libraries(), List.of(processor), List.of(options));
+                sources.files(), module.resolve("out"), Compiler.libraries(), List.of(processor), all);
         assertThat(compiled.crash()).isEmpty();
         return compiled.diagnostics().stream()
                 .map(each -> each.getKind() + ": " + each.getMessage(Locale.ROOT))

@@ -10,7 +10,7 @@ import java.util.Locale;
 import javax.tools.Diagnostic.Kind;
 
 /** A module with a schema file, whose single source file a test rewrites from release to release. */
-record SchemaModule(Path folder, boolean isClustered) {
+record SchemaModule(Path folder, boolean isClustered, List<String> moduleOptions) {
     static final String UPDATE = "-Acasty.schema.update=true";
 
     private static final String HEAD = """
@@ -25,12 +25,17 @@ record SchemaModule(Path folder, boolean isClustered) {
     }
 
     SchemaModule(Path folder) {
-        this(folder, false);
+        this(folder, false, List.of("-Acasty.defaults=1"));
+    }
+
+    /** Returns an empty module whose build doesn't select a version of the defaults. */
+    static SchemaModule withoutDefaults(Path folder) {
+        return new SchemaModule(folder, false, List.of());
     }
 
     /** Returns an empty module that has the class by which the processor detects {@code casty-cluster}. */
     SchemaModule clustered() {
-        return new SchemaModule(folder, true);
+        return new SchemaModule(folder, true, moduleOptions);
     }
 
     /** Returns the source of a durable actor {@code Cart}. */
@@ -57,6 +62,7 @@ record SchemaModule(Path folder, boolean isClustered) {
 
     Compiled compile(String source, String... options) {
         var all = new ArrayList<>(List.of("-proc:only", "-Xlint:-auxiliaryclass"));
+        all.addAll(moduleOptions);
         all.addAll(List.of(options));
         var sources = new Sources(folder.resolve("src/main/java")).add("shop/Cart.java", HEAD + source);
         if (isClustered) {

@@ -43,7 +43,8 @@ class UnmigratedMessageTest {
         var module = new SchemaModule(temp).release(FIRST);
 
         assertThat(module.remarks(second("", CREDIT), SchemaModule.UPDATE))
-                .anyMatch(each -> each.contains("WARNING: [CASTY-0230]") && each.contains("defaults=3 rejects"));
+                .anyMatch(each ->
+                        each.contains("WARNING: [CASTY-0230]") && each.contains("version 3 of the defaults rejects"));
 
         assertThat(module.text()).contains("version 2");
     }

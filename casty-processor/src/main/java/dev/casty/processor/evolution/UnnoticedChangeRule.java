@@ -1,10 +1,12 @@
 package dev.casty.processor.evolution;
 
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.Schema;
 import dev.casty.processor.schema.Verb;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -23,10 +25,8 @@ import java.util.stream.Stream;
  *
  * <p>The lines reuse verbs, so that processors that predate them can still read the file. An update never replaces one:
  * the warning stays until the change is undone or declared, or its line is deleted.
- *
- * @param defaults the version of the defaults in this compilation
  */
-public record UnnoticedChangeRule(Evolution evolution, int defaults) {
+public record UnnoticedChangeRule(Evolution evolution) {
     public Optional<Violation> changedView() {
         return viewLine()
                 .filter(each -> !recorded(each).contains(each))
@@ -36,8 +36,10 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
 
     /** Returns the lines that an update adds. */
     public List<Fact> newLines() {
-        var defaultsLine = Optional.of(new Fact(defaultsSubject(), Verb.VERSION, "", String.valueOf(defaults)))
-                .filter(any -> defaults > 1 && evolution.actor().durability() instanceof Durable);
+        var defaultsLine = Optional.of(
+                        new Fact(defaultsSubject(evolution.subject()), Verb.VERSION, "", String.valueOf(version())))
+                .filter(any ->
+                        version() > Defaults.ORIGINAL && evolution.actor().durability() instanceof Durable);
         return Stream.concat(unrecordedView().stream(), defaultsLine.stream()).toList();
     }
 
@@ -87,26 +89,44 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
 
     /** Returns a warning if the file records newer defaults, which may also explain an incompatibility. */
     public Optional<Violation> olderDefaults() {
-        return evolution.recorded().parts(defaultsSubject(), Verb.VERSION).stream()
-                .filter(each -> Integer.parseInt(each.type()) > defaults)
-                .max(Comparator.comparingInt(each -> Integer.parseInt(each.type())))
+        return recordedDefaults(evolution.recorded(), evolution.subject())
+                .filter(each -> Integer.parseInt(each.type()) > version())
                 .map(line -> Violation.of(
                                 Code.OLDER_DEFAULTS,
                                 evolution.origin(),
                                 evolution.label() + " was written for version " + line.type()
-                                        + " of the defaults, but is compiled with version " + defaults)
+                                        + " of the defaults, but is compiled with version " + version())
                         .because(
-                                defaults == 1
+                                version() == Defaults.ORIGINAL
                                         ? "its deliveries could be given up, and a refusal could keep the handler's"
                                                 + " changes"
                                         : "a retry could change another actor twice, and a saga could end half done",
                                 evolution.quoted(line))
                         .help(
-                                "pass -Acasty.defaults=" + line.type() + " to the compiler;",
-                                "or, if you have removed that option deliberately, delete the line"));
+                                waysToSelect(line.type()),
+                                "or, if you have lowered the version deliberately, delete the line"));
     }
 
-    private String defaultsSubject() {
-        return evolution.subject() + ":defaults";
+    /** The option has no effect on a class that declares its version. */
+    private String waysToSelect(String version) {
+        var declaration = "declare defaults = " + version + " in "
+                + (evolution.actor().steps().isEmpty() ? "@Actor;" : "@Saga;");
+        return evolution.actor().defaults().source() == Defaults.Source.ANNOTATION
+                ? declaration
+                : "pass -Acasty.defaults=" + version + " to the compiler, or " + declaration;
+    }
+
+    private int version() {
+        return evolution.actor().defaults().version();
+    }
+
+    /** Returns the line with an actor's newest version of the defaults. Version 1 has no line. */
+    static Optional<Fact> recordedDefaults(Schema recorded, String actor) {
+        return recorded.parts(defaultsSubject(actor), Verb.VERSION).stream()
+                .max(Comparator.comparingInt(each -> Integer.parseInt(each.type())));
+    }
+
+    private static String defaultsSubject(String actor) {
+        return actor + ":defaults";
     }
 }

@@ -24,6 +24,7 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.StateWriter;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.declaration.TypeNames;
@@ -61,16 +62,14 @@ final class DispatchWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartDispatch extends ActorType<Cart, CartRef> {
-    static GeneratedFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion, SharedCodecs shared) {
+    static GeneratedFile write(ActorModel actor, KotlinDefaults defaults, SharedCodecs shared) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.classBuilder(actor.dispatchClass())
                 .addJavadoc("Describes the messages, handlers and hooks of {@link $T} to the runtime.\n", actor.name())
                 .superclass(ParameterizedTypeName.get(RuntimeTypes.ACTOR_TYPE, actor.name(), actor.refClass()));
         MemberEmitter.emitAll(RULES, actor, type);
-        addDerivedState(actor, defaultsVersion, type);
-        if (defaultsVersion > 1) {
-            addDefaults(defaultsVersion, type);
-        }
+        addDerivedState(actor, type);
+        addDefaults(actor, type);
         addCodecs(actor, defaults, shared, type);
         return file.build(type);
     }
@@ -182,8 +181,8 @@ final class DispatchWriter {
     // public boolean mayHoldDerivedState() {
     //     return true;
     // }
-    private static void addDerivedState(ActorModel actor, int defaultsVersion, TypeSpec.Builder dispatch) {
-        boolean isAssumed = defaultsVersion < 2
+    private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
+        boolean isAssumed = actor.defaults().version() < 2
                 && actor.refusals().isEmpty()
                 && actor.steps().isEmpty();
         boolean mayHold = actor.mayHoldDerivedState();
@@ -196,8 +195,13 @@ final class DispatchWriter {
     // public int defaults() {
     //     return 2;
     // }
-    private static void addDefaults(int version, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(getter("defaults", TypeName.INT, "$L", version));
+    private static void addDefaults(ActorModel actor, TypeSpec.Builder dispatch) {
+        var defaults = actor.defaults();
+        if (defaults.version() > Defaults.ORIGINAL) {
+            dispatch.addMethod(getter("defaults", TypeName.INT, "$L", defaults.version()));
+        } else if (defaults.isImplicit() && actor.durability() instanceof Durable) {
+            dispatch.addMethod(getter("hasImplicitDefaults", TypeName.BOOLEAN, "true"));
+        }
     }
 
     // @Override

@@ -49,6 +49,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
         return new ActorModel(
                 actor.declaration(),
                 actor.stableName(),
+                actor.defaults(),
                 actor.ref(),
                 actor.context(),
                 actor.dispatch(),

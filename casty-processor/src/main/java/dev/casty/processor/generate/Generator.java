@@ -31,10 +31,8 @@ public final class Generator {
      * Returns an actor's files. If the actor has errors, they cover only the parts that will compile.
      *
      * @param isValid whether the actor has no errors
-     * @param defaultsVersion the value of {@code -Acasty.defaults}
      */
-    public static List<GeneratedFile> generate(
-            ActorModel actor, boolean isValid, int defaultsVersion, SharedCodecs shared) {
+    public static List<GeneratedFile> generate(ActorModel actor, boolean isValid, SharedCodecs shared) {
         var compilable = ErrorRecovery.of(actor, isValid);
         var files = new ArrayList<GeneratedFile>();
         if (actor.ref().isFree()) {
@@ -46,7 +44,7 @@ public final class Generator {
         // The dispatch class of a private actor wouldn't compile.
         if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatchClass());
-            files.add(DispatchWriter.write(compilable, defaults, defaultsVersion, shared));
+            files.add(DispatchWriter.write(compilable, defaults, shared));
             files.addAll(shared.takeFiles());
             defaults.file(actor.declaration()).ifPresent(files::add);
         }

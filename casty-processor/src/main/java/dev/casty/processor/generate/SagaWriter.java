@@ -16,6 +16,7 @@ import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.model.declaration.Parameter;
@@ -113,6 +114,9 @@ public final class SagaWriter {
         var owner = saga.declaration().name();
         var actor = AnnotationSpec.builder(annotation("Actor"));
         saga.refusals().forEach(each -> actor.addMember("refusals", each));
+        if (saga.defaults().source() == Defaults.Source.ANNOTATION) {
+            actor.addMember("defaults", "$L", saga.defaults().version());
+        }
         type.addJavadoc("The actor that runs a {@link $T}.\n", owner)
                 .addAnnotation(actor.build())
                 .addAnnotations(saga.annotations())

@@ -35,6 +35,7 @@ public record SagaModel(
         Declaration declaration,
         ClassName actor,
         String stableName,
+        Defaults defaults,
         ClassName context,
         boolean isFinal,
         List<CodeBlock> refusals,

@@ -131,6 +131,7 @@ public final class ActorReader {
         return new ActorModel(
                 types.declaration(actor),
                 StableNames.ofClass(actor),
+                DefaultsReader.read(compilation, types, actor, KnownTypes.ACTOR),
                 compilation.generatedName(actor, GeneratedNames.Role.REF),
                 compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
                 compilation.generatedName(actor, GeneratedNames.Role.DISPATCH),

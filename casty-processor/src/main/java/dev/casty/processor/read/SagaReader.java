@@ -2,6 +2,7 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.StepEffects;
 import dev.casty.processor.model.declaration.Origin;
@@ -54,6 +55,7 @@ public final class SagaReader {
     private final Compilation compilation;
     private final TypeElement saga;
     private final TypeReader types;
+    private final Defaults defaults;
     private final MethodReader methods;
     private final SagaSource source;
     private final EffectsReader effects;
@@ -63,9 +65,10 @@ public final class SagaReader {
         this.compilation = compilation;
         this.saga = saga;
         types = new TypeReader(compilation, saga);
+        defaults = DefaultsReader.read(compilation, types, saga, Sagas.SAGA);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
         source = new SagaSource(compilation, saga);
-        effects = new EffectsReader(compilation, source, saga);
+        effects = new EffectsReader(compilation, source, saga, defaults);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }
 
@@ -97,6 +100,7 @@ public final class SagaReader {
                 types.declaration(saga),
                 Sagas.actorName(saga),
                 Sagas.stableName(saga),
+                defaults,
                 GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT),
                 saga.getModifiers().contains(Modifier.FINAL),
                 copy(Annotations.find(saga, Sagas.SAGA).orElseThrow()).members().getOrDefault("refusals", List.of()),
@@ -217,7 +221,7 @@ public final class SagaReader {
                         .findFirst()
                         .orElse(StepEffects.UNKNOWN),
                 when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()),
-                compilation.defaults() < 3 ? null : contract(method, annotation));
+                defaults.version() < 3 ? null : contract(method, annotation));
     }
 
     private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {

@@ -95,6 +95,7 @@ public enum Code {
     INDEX_NOT_PROVIDED("0510", "A named module doesn't provide its actor index"),
     INVALID_PREFIX("0511", "A @Prefix is not a valid class name"),
     RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range"),
+    UNKNOWN_DEFAULTS("0513", "A version of the defaults is unknown"),
     LOST_ORDER("0609", "A durable field loses its order"),
 
     UNSUPPORTED_KEY("0701", "A key type has no stable text form"),

@@ -9,6 +9,7 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.actor.DefaultsRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class SagaValidator {
     public static List<Violation> validate(SagaModel saga) {
         var validator = new SagaValidator(saga);
         validator.checkClass();
+        DefaultsRule.check(saga.declaration(), saga.defaults()).forEach(validator.violations::add);
         var names = new HashSet<String>();
         var messages = new HashSet<TypeName>();
         saga.starts().forEach(each -> validator.checkReceiver(each, "@Start", messages));

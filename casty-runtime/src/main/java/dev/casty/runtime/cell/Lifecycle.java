@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.actor.event.ImplicitDefaultsLog;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
@@ -30,6 +31,7 @@ final class Lifecycle {
         var environment = cell.environment();
         StateType<Object> state = null;
         if (cell.plan().durable()) {
+            ImplicitDefaultsLog.check(cell.type());
             state = cell.type().state();
         } else if (name != null && cell.parent() == null && environment.host().isOwned(name)) {
             state = new EmptyStateType(cell.type().stableName());

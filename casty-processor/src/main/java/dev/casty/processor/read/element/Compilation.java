@@ -1,6 +1,7 @@
 package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.GeneratedName.State;
 import dev.casty.processor.model.declaration.Visibility;
@@ -24,9 +25,10 @@ import javax.lang.model.util.Types;
  *
  * @param names the classes that this compilation generates
  * @param sources the qualified names of the top-level classes that are compiled from source
- * @param defaults the value of {@code -Acasty.defaults}
+ * @param moduleDefaults the version of the defaults for a class that declares none
  */
-public record Compilation(Elements elements, Types types, GeneratedNames names, Set<String> sources, int defaults) {
+public record Compilation(
+        Elements elements, Types types, GeneratedNames names, Set<String> sources, Defaults moduleDefaults) {
     public Compilation {
         sources = Set.copyOf(sources);
     }

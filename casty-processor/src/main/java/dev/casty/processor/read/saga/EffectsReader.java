@@ -1,6 +1,7 @@
 package dev.casty.processor.read.saga;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.SagaModel.Reach;
 import dev.casty.processor.model.StepEffects;
@@ -35,6 +36,7 @@ import javax.lang.model.util.ElementFilter;
 public final class EffectsReader {
     private final Compilation compilation;
     private final SagaSource source;
+    private final Defaults defaults;
     private final Receivers receivers;
     private final Refusals refusals;
     private final HiddenCode hiddenCode;
@@ -44,9 +46,10 @@ public final class EffectsReader {
     /** The components of the records that the saga's fields hold. */
     private final Set<String> accessors = new HashSet<>();
 
-    public EffectsReader(Compilation compilation, SagaSource source, TypeElement saga) {
+    public EffectsReader(Compilation compilation, SagaSource source, TypeElement saga, Defaults defaults) {
         this.compilation = compilation;
         this.source = source;
+        this.defaults = defaults;
         receivers = new Receivers(compilation, saga, source);
         refusals = new Refusals(compilation);
         hiddenCode = new HiddenCode(compilation, saga);
@@ -93,7 +96,7 @@ public final class EffectsReader {
                 Trait.IS_TRANSPARENT,
                 reach == Reach.ACTORS
                         && !any(methods, each -> each.passesContext() || !each.callsOnlyKnownMethods(accessors))
-                        && (compilation.defaults() < 3
+                        && (defaults.version() < 3
                                 || methods.stream().allMatch(each -> each.usesOnly(hiddenCode::isAbsentFrom))));
         // The calls that an @OnResult method makes belong to the step too.
         boolean isComplete = !any(methods, each -> each.emits() || each.passesContext())
