@@ -78,6 +78,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
                 actor.unqualifiable(),
                 warnings(),
                 actor.mayShareNames(),
+                actor.catchesMissingCodec(),
                 actor.kotlinProblems());
     }
 

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param warnings the warnings that generated code must suppress because it uses deprecated declarations
  * @param mayShareNames whether the user declared that another actor may have the same stable names, because no cluster
  *     runs both
+ * @param catchesMissingCodec whether its source catches {@code MessageHasNoCodecException}
  * @param kotlinProblems the Kotlin declarations that generated code can't use or can't see
  */
 public record ActorModel(
@@ -68,6 +69,7 @@ public record ActorModel(
         Set<String> unqualifiable,
         Set<String> warnings,
         boolean mayShareNames,
+        boolean catchesMissingCodec,
         List<KotlinProblem> kotlinProblems) {
     public ActorModel {
         constructors = List.copyOf(constructors);

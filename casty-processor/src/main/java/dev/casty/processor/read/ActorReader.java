@@ -23,6 +23,7 @@ import dev.casty.processor.read.element.ShadowedNames;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.CallReader;
+import dev.casty.processor.read.handler.CatchClauses;
 import dev.casty.processor.read.handler.FollowedTypes;
 import dev.casty.processor.read.handler.HandlerMatcher;
 import dev.casty.processor.read.handler.HandlerReader;
@@ -158,6 +159,10 @@ public final class ActorReader {
                 types.unqualifiable(),
                 types.warnings(),
                 StableNames.mayBeShared(actor),
+                withPeers
+                        && durability instanceof Durable
+                        && !protocol.supertypes().isEmpty()
+                        && CatchClauses.mention(compilation, hierarchy, "MessageHasNoCodecException"),
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));
     }
 

@@ -118,7 +118,8 @@ public final class MessageCollector {
 
     private SealedSupertype supertype(TypeElement element) {
         types.recordUse(element);
-        return new SealedSupertype(ClassName.get(element), wildcards(element), types.visibility(element));
+        var name = ClassName.get(element);
+        return new SealedSupertype(name, wildcards(element), types.visibility(element), subtypesOf(name));
     }
 
     /** Returns the visibility of a message's class, or private if generated code can't access a type argument. */
