@@ -32,6 +32,7 @@ import dev.casty.processor.validate.KotlinWarnings;
 import dev.casty.processor.validate.LimitValidator;
 import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.ProjectionValidator;
+import dev.casty.processor.validate.ReservedMethodCheck;
 import dev.casty.processor.validate.SagaValidator;
 import dev.casty.processor.validate.actor.MissingParameterNames;
 import dev.casty.processor.validate.union.UnionValidator;
@@ -166,6 +167,7 @@ final class ClassProcessor {
                     .forEach(each -> violations.addAll(limitValidator.validate(each)));
         }
         boolean isValid = saga.resolved() && violations.isEmpty();
+        new ReservedMethodCheck(saga).notes().forEach(reporter::note);
         if (isValid && prints("diagram")) {
             note(SagaDiagramWriter.write(saga));
         }

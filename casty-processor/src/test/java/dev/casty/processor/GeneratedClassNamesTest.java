@@ -6,12 +6,17 @@ import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.Diagnostic.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how the generated classes of one compilation get along with each other and with the user's names. */
 class GeneratedClassNamesTest {
@@ -58,6 +63,68 @@ class GeneratedClassNamesTest {
                 compile(saga("src", "", "sagaStart", "sagaResult"), "out").generated();
 
         assertThat(generated.get("p/TripSaga.java")).contains("SagaStatus sagaStart_(", "return super.sagaResult()");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "enum SagaStep { FIRST } SagaStep step;",
+                "int sagaProgress; int sagaProgress_; String sagaWaiters; boolean sagaInterceptor;",
+                "private int sagaProgress() { return 1; } int sagaTimeout(int seconds) { return seconds; }",
+                "record TripSaga() {}",
+                "record TripRef() {}",
+                "record TripContext() {}",
+                "record TripDispatch() {}",
+                "int SagaStep; int SagaRun; int List; int Duration;"
+            })
+    void aSagaMayHaveMembersThatAreNamedLikeGeneratedOnes(String members) {
+        var sources = new Sources(temp.resolve("src")).add("p/Trip.java", sagaWith(members));
+
+        assertThat(compile(sources, "out").generated()).containsKey("p/TripDispatch.java");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        int sagaProgress() { return 1; }              | ERROR | sagaProgress()
+        void sagaTimeout(String step) {}              | ERROR | sagaTimeout(String)
+        static Object sagaWaiters() { return 1; }     | ERROR | sagaWaiters()
+        Object sagaResult() { return 1; }             | ERROR | sagaResult()
+        Object sagaTimeout(String step) { return 1; } | NOTE  | sagaTimeout(String)
+        boolean sagaUsesStepIds() { return true; }    | NOTE  | sagaUsesStepIds()
+        Object sagaResult() throws Exception { return 1; } | NOTE | sagaResult()
+        """)
+    void aMethodThatTheActorMustImplementIsReserved(String method, Kind kind, String signature) {
+        var sources = new Sources(temp.resolve("src")).add("p/Trip.java", sagaWith(method));
+
+        var result = Compiler.JAVAC.compile(sources.files(), temp.resolve("out"), Compiler.libraries());
+
+        assertThat(result.errors()).hasSize(kind == Kind.ERROR ? 1 : 0);
+        assertThat(result.diagnostics())
+                .anyMatch(each -> each.getKind() == kind
+                        && each.getMessage(Locale.ROOT).contains("the method " + signature + " of Trip is reserved"));
+    }
+
+    @Test
+    void aSagasFieldCannotTakeTheStoredNameOfAGeneratedOne() {
+        var sources = new Sources(temp.resolve("src"))
+                .add("p/Trip.java", sagaWith("@StableName(\"sagaProgress\") int sagaProgress;"));
+
+        var result = Compiler.JAVAC.compile(sources.files(), temp.resolve("out"), Compiler.libraries());
+
+        assertThat(result.errors()).singleElement().asString().contains("Trip.java", "CASTY-0207");
+    }
+
+    private static String sagaWith(String members) {
+        return HEADER + """
+            @Saga @Keyed("trip") abstract class Trip {
+                record Plan() {}
+                %s
+                Trip(String sagaInterceptor) {}
+                @Start void plan(Plan plan) {}
+                @Step(undo = "release", timeout = "1m") void car() {}
+                void release() {}
+            }
+            """.formatted(members);
     }
 
     @Slow

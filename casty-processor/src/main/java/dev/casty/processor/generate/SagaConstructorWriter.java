@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 
@@ -61,7 +62,11 @@ final class SagaConstructorWriter {
                 .forEach(each -> fields.putIfAbsent(
                         injected(each), saga.freeName(each.parameter().name() + "_" + fields.size())));
         var interceptor = ParameterizedTypeName.get(ClassName.get(Optional.class), INTERCEPTOR);
-        fields.put(new Injected(interceptor, "sagaInterceptor", "", false, List.of()), "sagaInterceptor");
+        fields.put(new Injected(interceptor, "sagaInterceptor", "", false, List.of()), interceptorField());
+    }
+
+    String interceptorField() {
+        return saga.freeFieldName("sagaInterceptor");
     }
 
     /** Returns the field that holds the value for a method's parameter. */
@@ -109,12 +114,16 @@ final class SagaConstructorWriter {
         fields.forEach((value, field) -> {
             var variable = received.get(value);
             if (variable == null) {
-                variable = taken.add(value.parameter()) ? value.parameter() : field;
+                variable = taken.add(value.parameter()) ? value.parameter() : take(field, taken);
                 constructor.addParameter(value.named(variable));
             }
             type.addField(value.type(), field, Modifier.PRIVATE, Modifier.FINAL, Modifier.TRANSIENT);
             constructor.addStatement("this.$L = $L", field, variable);
         });
         type.addMethod(constructor.build());
+    }
+
+    private static String take(String preferred, Set<String> taken) {
+        return taken.add(preferred) ? preferred : take(preferred + "_", taken);
     }
 }

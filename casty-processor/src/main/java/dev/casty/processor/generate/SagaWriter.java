@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 public final class SagaWriter {
     private static final ClassName RUN = ClassName.get("dev.casty.spi", "SagaRun");
     private static final ClassName STEP = ClassName.get("dev.casty.spi", "SagaStep");
-    private static final ClassName REACH = STEP.nestedClass("Reach");
     private static final ClassName PROGRESS = ClassName.get("dev.casty.spi", "SagaProgress");
     private static final ClassName REPLY_TO = ClassName.get("dev.casty", "ReplyTo");
     private static final ClassName STATUS = SagaModel.STATUS;
@@ -40,6 +39,8 @@ public final class SagaWriter {
     private final TypeName result;
 
     private final SagaConstructorWriter constructor;
+    private final FieldSpec progress;
+    private final FieldSpec waiters;
 
     private SagaWriter(SagaModel saga, TypeSpec.Builder type) {
         this.saga = saga;
@@ -49,6 +50,19 @@ public final class SagaWriter {
                 .findFirst()
                 .orElse(STATUS);
         constructor = new SagaConstructorWriter(saga);
+        progress = storedField(PROGRESS, SagaModel.PROGRESS).build();
+        var replies = ParameterizedTypeName.get(ClassName.get(List.class), ParameterizedTypeName.get(REPLY_TO, result));
+        waiters = storedField(replies, SagaModel.WAITERS)
+                .initializer("new $T<>()", ArrayList.class)
+                .build();
+    }
+
+    // @StableName("sagaProgress")
+    // SagaProgress sagaProgress_;
+    private FieldSpec.Builder storedField(TypeName fieldType, String storedName) {
+        var name = saga.freeFieldName(storedName);
+        var field = FieldSpec.builder(fieldType, name);
+        return name.equals(storedName) ? field : field.addAnnotation(annotation("StableName", storedName));
     }
 
     public static GeneratedFile write(SagaModel saga) {
@@ -123,20 +137,14 @@ public final class SagaWriter {
                 .superclass(owner)
                 .alwaysQualify(saga.memberNames().toArray(String[]::new))
                 .addSuperinterface(ParameterizedTypeName.get(ClassName.get("dev.casty.spi", "SagaActor"), result))
-                .addField(PROGRESS, "sagaProgress")
-                .addField(FieldSpec.builder(waiters(), "sagaWaiters")
-                        .initializer("new $T<>()", ArrayList.class)
-                        .build());
+                .addField(progress)
+                .addField(waiters);
         if (!saga.isAnnotated("Durable")) {
             type.addAnnotation(annotation("Durable"));
         }
         if (!saga.isAnnotated("Prefix")) {
             type.addAnnotation(annotation("Prefix", String.join("_", owner.simpleNames())));
         }
-    }
-
-    private TypeName waiters() {
-        return ParameterizedTypeName.get(ClassName.get(List.class), ParameterizedTypeName.get(REPLY_TO, result));
     }
 
     // @On
@@ -221,8 +229,14 @@ public final class SagaWriter {
                 .addAnnotation(annotation("On"))
                 .returns(reply)
                 .addParameter(message, "message")
-                .addParameter(saga.context(), "ctx")
+                .addParameter(context(), "ctx")
                 .addException(Exception.class);
+    }
+
+    /** JavaPoet never qualifies a class of the same package, even if a member of the saga hides it. */
+    private ClassName context() {
+        var context = saga.context();
+        return saga.memberNames().contains(context.simpleName()) ? ClassName.get("", context.canonicalName()) : context;
     }
 
     /** Returns a handler whose deliveries are retried without a limit. */
@@ -267,19 +281,19 @@ public final class SagaWriter {
                         !each.method().parameters(Parameter.Role.ARGUMENT).isEmpty());
         type.addMethod(SourceFile.overriding("sagaSteps", ParameterizedTypeName.get(ClassName.get(List.class), STEP))
                         .addParameter(RuntimeTypes.ANY_CONTEXT, "context")
-                        .addStatement("var ctx = ($T) context", saga.context())
+                        .addStatement("var ctx = ($T) context", context())
                         .addStatement(
                                 "return $T.of(\n$L)",
                                 List.class,
                                 saga.steps().stream().map(this::describe).collect(CodeBlock.joining(",\n")))
                         .build())
-                .addMethod(getter("sagaProgress", PROGRESS, "sagaProgress"))
+                .addMethod(getter("sagaProgress", PROGRESS, "$N", progress))
                 .addMethod(SourceFile.overriding("sagaProgress")
                         .addParameter(PROGRESS, "progress")
-                        .addStatement("sagaProgress = progress")
+                        .addStatement("$N = progress", progress)
                         .build())
                 .addMethod(getter("sagaUsesStepIds", TypeName.BOOLEAN, "$L", usesStepIds))
-                .addMethod(getter("sagaWaiters", waiters(), "sagaWaiters"))
+                .addMethod(getter("sagaWaiters", waiters.type(), "$N", waiters))
                 .addMethod(SourceFile.overriding("sagaTimeout", ClassName.OBJECT)
                         .addParameter(String.class, "step")
                         .addStatement("return new $T(step)", saga.actor().nestedClass("StepTimeout"))
@@ -290,14 +304,17 @@ public final class SagaWriter {
                                 saga.ends().stream()
                                         .map(this::call)
                                         .findFirst()
-                                        .orElse(CodeBlock.of("sagaProgress.status()")))
+                                        .orElse(CodeBlock.of("$N.status()", progress)))
                         .addExceptions(
                                 saga.ends().stream().anyMatch(SagaWriter::isOverridden)
                                         ? List.of()
                                         : List.of(ClassName.get(Exception.class)))
                         .build())
-                .addMethod(
-                        getter("sagaInterceptor", SagaConstructorWriter.INTERCEPTOR, "sagaInterceptor.orElse(null)"));
+                .addMethod(getter(
+                        "sagaInterceptor",
+                        SagaConstructorWriter.INTERCEPTOR,
+                        "$L.orElse(null)",
+                        constructor.interceptorField()));
     }
 
     // @Override
@@ -306,7 +323,7 @@ public final class SagaWriter {
     // }
     private void addStatusMethods() {
         for (var name : saga.statusMethods()) {
-            type.addMethod(getter(name, STATUS, "$T.statusOf(sagaProgress)", PROGRESS));
+            type.addMethod(getter(name, STATUS, "$T.statusOf($N)", PROGRESS, progress));
         }
     }
 
@@ -328,11 +345,10 @@ public final class SagaWriter {
         var contract = step.contract();
         undoOf(step)
                 .ifPresent(undo -> all.add(
-                        ".undo(new $T(), (id, body) -> $L).undoReach($T.$L)",
+                        ".undo(new $T(), (id, body) -> $L).undoReach($L)",
                         saga.actor().nestedClass("Undo" + step.identifier()),
                         call(undo),
-                        REACH,
-                        contract == null ? step.undoEffects().reach() : SagaModel.Reach.BOTH));
+                        reach(contract == null ? step.undoEffects().reach() : SagaModel.Reach.BOTH)));
         if (step.isRetired()) {
             all.add(".retired($S)", step.replacement().orElse(""));
         }
@@ -343,7 +359,7 @@ public final class SagaWriter {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
         if (step.kind() == SagaModel.Kind.STEP) {
-            all.add(".reach($T.$L)", REACH, contract == null ? step.effects().reach() : contract.reach());
+            all.add(".reach($L)", reach(contract == null ? step.effects().reach() : contract.reach()));
         }
         if (step.effects().has(Trait.IS_TRANSPARENT)) {
             all.add(".transactional()");
@@ -357,6 +373,11 @@ public final class SagaWriter {
                 .add(step.isAlwaysFinal() ? ".pointOfNoReturn()" : "")
                 .add(step.trustsRefusal() ? ".trustRefusal()" : "")
                 .build();
+    }
+
+    /** JavaPoet would import the enclosing class of a nested one even if a member of the saga hides it. */
+    private static CodeBlock reach(SagaModel.Reach reach) {
+        return CodeBlock.of("$T.Reach.$L", STEP, reach);
     }
 
     // .withTransaction().requests().receivers(AccountRef.class)

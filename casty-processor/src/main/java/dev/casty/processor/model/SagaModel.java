@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param unannotated the methods that no annotation of Casty gives a role, which include the undo and when methods
  * @param statusMethods the names of the abstract methods that return the saga's status
  * @param memberNames the names of all fields, methods and nested classes, including inherited ones
+ * @param reservedMethods its methods that have the signature of one that the generated actor must implement
  * @param qualifiers the annotations by which a container selects the value of a {@code @Provided} parameter
  * @param steps the {@code @Step}, {@code @Await} and {@code @Sleep} methods in source order
  */
@@ -48,12 +49,19 @@ public record SagaModel(
         List<String> statusMethods,
         Set<String> fieldNames,
         Set<String> memberNames,
+        List<ReservedMethod> reservedMethods,
         Map<Origin, List<AnnotationSpec>> qualifiers,
         boolean resolved,
         Set<String> warnings) {
     public static final ClassName STEP_ID = ClassName.get("dev.casty.saga", "StepId");
     public static final ClassName STATUS = ClassName.get("dev.casty.saga", "SagaStatus");
     public static final ClassName RESOLVE = ClassName.get("dev.casty.saga", "Resolve");
+
+    /** The stored name of the generated field with the saga's position. The runtime and the dashboard look it up. */
+    public static final String PROGRESS = "sagaProgress";
+
+    /** The stored name of the generated field with the callers that wait for the result. */
+    public static final String WAITERS = "sagaWaiters";
 
     /** The annotation of a step. The names of the constants are stored in schema files. */
     public enum Kind {
@@ -92,6 +100,14 @@ public record SagaModel(
             return method.parameters(Parameter.Role.MESSAGE);
         }
     }
+
+    /**
+     * A method with the signature of one in {@code SagaActor}.
+     *
+     * @param signature its name and parameter types, as in {@code sagaTimeout(String)}
+     * @param isOverridable whether the generated method compiles, and replaces it
+     */
+    public record ReservedMethod(String signature, boolean isOverridable, Origin origin) {}
 
     /** The name of another method, and the methods that have it. */
     public record Reference(String name, List<SagaMethod> candidates, Origin origin) {}
@@ -208,6 +224,11 @@ public record SagaModel(
     /** Returns a name for a member of the generated actor that neither hides nor overrides one of the saga. */
     public String freeName(String preferred) {
         return memberNames.contains(preferred) ? freeName(preferred + "_") : preferred;
+    }
+
+    /** Returns a name for a field of the generated actor that hides no field of the saga. */
+    public String freeFieldName(String preferred) {
+        return fieldNames.contains(preferred) ? freeFieldName(preferred + "_") : preferred;
     }
 
     /** Returns every method that may have {@code @Provided} parameters. */

@@ -17,6 +17,7 @@ import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.MethodReader;
@@ -126,7 +127,7 @@ record DurabilityReader(Compilation compilation, TypeReader types, TypeElement a
         var isFinal = field.getModifiers().contains(Modifier.FINAL);
         var read = new Field(
                 name,
-                StableNames.of(field),
+                Sagas.storedName(holder, field),
                 use.name(),
                 Declarations.visibility(field),
                 compilation.isMemberVisible(field, holder),

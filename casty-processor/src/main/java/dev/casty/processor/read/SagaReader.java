@@ -23,6 +23,7 @@ import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.saga.ConditionReader;
 import dev.casty.processor.read.saga.DeclaredEffectsReader;
 import dev.casty.processor.read.saga.EffectsReader;
+import dev.casty.processor.read.saga.ReservedMethods;
 import dev.casty.processor.read.saga.SagaSource;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
@@ -113,6 +114,7 @@ public final class SagaReader {
                 statusMethods(),
                 memberNames(each -> each.getKind().isField()),
                 memberNames(each -> true),
+                new ReservedMethods(compilation, types, saga).read(),
                 qualifiers(),
                 types.isResolved(),
                 types.warnings());

@@ -35,6 +35,7 @@ public final class SagaValidator {
         var validator = new SagaValidator(saga);
         validator.checkClass();
         DefaultsRule.check(saga.declaration(), saga.defaults()).forEach(validator.violations::add);
+        validator.violations.addAll(new ReservedMethodCheck(saga).errors());
         var names = new HashSet<String>();
         var messages = new HashSet<TypeName>();
         saga.starts().forEach(each -> validator.checkReceiver(each, "@Start", messages));

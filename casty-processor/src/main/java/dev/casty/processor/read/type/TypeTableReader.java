@@ -23,6 +23,7 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -137,7 +138,7 @@ public final class TypeTableReader {
         boolean isOfSensitiveType = compilation.isClass(
                 next.type(), each -> each.getKind() != ElementKind.RECORD && MarkReader.isSensitiveClass(each));
         if (isOfSensitiveType || Annotations.has(where, KnownTypes.SENSITIVE)) {
-            sensitive.add(StableNames.of(where));
+            sensitive.add(Sagas.storedName(owner, where));
         }
     }
 
