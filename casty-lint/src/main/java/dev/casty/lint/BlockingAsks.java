@@ -1,7 +1,10 @@
 package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
-import dev.casty.lint.ClassIndex.Reached;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.ClassIndex.Reached;
+import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 
 /**

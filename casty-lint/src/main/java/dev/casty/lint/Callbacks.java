@@ -7,6 +7,8 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Syntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,10 @@ package dev.casty.lint;
 
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Mutations;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 import javax.lang.model.element.ElementKind;
 

@@ -4,6 +4,8 @@ import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;

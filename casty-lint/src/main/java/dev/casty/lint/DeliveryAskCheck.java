@@ -2,6 +2,10 @@ package dev.casty.lint;
 
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 import java.util.Set;
 

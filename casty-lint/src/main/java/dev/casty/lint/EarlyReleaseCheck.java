@@ -4,7 +4,12 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.util.TreePath;
-import dev.casty.lint.ClassIndex.Reached;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.ClassIndex.Reached;
+import dev.casty.lint.source.Handler;
+import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,6 +2,9 @@ package dev.casty.lint;
 
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Handler;
+import dev.casty.lint.source.Names;
 import java.util.List;
 import javax.lang.model.element.Element;
 

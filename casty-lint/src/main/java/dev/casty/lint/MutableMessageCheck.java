@@ -1,6 +1,11 @@
 package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Handler;
+import dev.casty.lint.source.Mutations;
+import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Records;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -23,6 +23,8 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.TryTree;
 import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Syntax;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,11 @@
 package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Handler;
+import dev.casty.lint.source.Mutations;
+import dev.casty.lint.source.Names;
 import java.util.List;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;

@@ -1,6 +1,9 @@
 package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
+import dev.casty.lint.source.ActorClasses;
+import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 
 /** Warns about a {@code @View} method that reads a clock, although its row is stored only when the actor changes. */

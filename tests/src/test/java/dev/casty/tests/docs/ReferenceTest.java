@@ -189,8 +189,9 @@ class ReferenceTest {
 
     @Test
     void everyLintWarningHasAPageAndARowInBothLists() {
-        var checks =
-                list(sources("casty-lint").resolve("dev/casty/lint")).stream().map(ReferenceTest::read);
+        var checks = list(sources("casty-lint").resolve("dev/casty/lint")).stream()
+                .filter(Files::isRegularFile)
+                .map(ReferenceTest::read);
         var codes = find("\"(CASTY-\\d{4})\"", checks.collect(Collectors.joining()));
 
         assertThat(codes)

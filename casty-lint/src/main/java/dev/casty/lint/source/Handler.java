@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
@@ -13,19 +13,19 @@ import javax.lang.model.type.TypeMirror;
  * @param parameter the message parameter
  * @param message the type of that parameter
  */
-record Handler(TreePath method, TreePath parameter, TypeMirror message) {
+public record Handler(TreePath method, TreePath parameter, TypeMirror message) {
     private static final List<String> CALLED_BY_RUNTIME =
             List.of("On", "OnResult", "OnStart", "OnStop", "PreRestart", "PostRestart", "OnChildFailure");
 
     /** Returns the handlers that an actor or behavior declares. */
-    static List<Handler> in(ClassIndex index, TreePath actor) {
+    public static List<Handler> in(ClassIndex index, TreePath actor) {
         return ActorClasses.ownCode(index.trees(), actor).stream()
                 .flatMap(each -> of(index, each).stream())
                 .toList();
     }
 
     /** Returns the handler that a tree declares, if any. */
-    static Optional<Handler> of(ClassIndex index, TreePath method) {
+    public static Optional<Handler> of(ClassIndex index, TreePath method) {
         if (!(method.getLeaf() instanceof MethodTree tree && index.isMethodWith(method, "On"))) {
             return Optional.empty();
         }
@@ -37,11 +37,11 @@ record Handler(TreePath method, TreePath parameter, TypeMirror message) {
     }
 
     /** Returns whether a method is a message handler, a result handler or a lifecycle hook. */
-    static boolean isCalledByRuntime(Element method) {
+    public static boolean isCalledByRuntime(Element method) {
         return Names.hasAny(method, CALLED_BY_RUNTIME);
     }
 
-    MethodTree tree() {
+    public MethodTree tree() {
         return (MethodTree) method.getLeaf();
     }
 }

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.util.TreePath;
@@ -8,39 +8,39 @@ import java.util.Optional;
 import javax.lang.model.element.TypeElement;
 
 /** Finds actors and behaviors in the source. */
-final class ActorClasses {
+public final class ActorClasses {
     private static final String BEHAVIOR = "dev.casty.Behavior";
 
     private ActorClasses() {}
 
     /** Returns the actors and behaviors among a class and the classes nested in it. */
-    static List<TreePath> in(Trees trees, TreePath type) {
+    public static List<TreePath> in(Trees trees, TreePath type) {
         return Syntax.descendants(type).stream()
                 .filter(each -> isActor(trees, each))
                 .toList();
     }
 
     /** Returns whether a tree declares an actor or a behavior. */
-    static boolean isActor(Trees trees, TreePath type) {
+    public static boolean isActor(Trees trees, TreePath type) {
         return type.getLeaf() instanceof ClassTree
                 && trees.getElement(type) instanceof TypeElement element
                 && (Names.isAnnotated(element, "Actor") || Names.is(element.asType(), BEHAVIOR));
     }
 
     /** Returns the trees in an actor or behavior, without nested ones, which are checked separately. */
-    static List<TreePath> ownCode(Trees trees, TreePath actor) {
+    public static List<TreePath> ownCode(Trees trees, TreePath actor) {
         return Syntax.descendants(actor, each -> !isActor(trees, each));
     }
 
     /** Returns whether a tree is, or is part of, a {@code @Durable} actor. */
-    static boolean isDurable(Trees trees, TreePath code) {
+    public static boolean isDurable(Trees trees, TreePath code) {
         return enclosingActor(trees, code)
                 .filter(each -> Names.isAnnotated(each, "Durable"))
                 .isPresent();
     }
 
     /** Returns the innermost class with {@code @Actor} that is, or contains, a tree. */
-    static Optional<TypeElement> enclosingActor(Trees trees, TreePath code) {
+    public static Optional<TypeElement> enclosingActor(Trees trees, TreePath code) {
         return Syntax.ancestors(code)
                 .filter(each -> isActor(trees, each))
                 .map(each -> (TypeElement) trees.getElement(each))

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.IdentifierTree;
@@ -26,7 +26,7 @@ import javax.lang.model.type.TypeMirror;
  * The methods of a top-level class and its nested classes, and the places where each method and variable is used. Other
  * classes are not indexed, because javac may not have analyzed them yet, or may already have discarded their trees.
  */
-final class ClassIndex {
+public final class ClassIndex {
     private final Trees trees;
     private final Map<Element, TreePath> methods = new HashMap<>();
     private final Map<Element, List<TreePath>> uses = new HashMap<>();
@@ -37,9 +37,9 @@ final class ClassIndex {
      *
      * @param site the call in that code which leads to the tree, or the tree itself if it is part of that code
      */
-    record Reached(TreePath tree, TreePath site) {}
+    public record Reached(TreePath tree, TreePath site) {}
 
-    ClassIndex(Trees trees, TreePath type) {
+    public ClassIndex(Trees trees, TreePath type) {
         this.trees = trees;
         Syntax.descendants(type).forEach(this::add);
     }
@@ -67,52 +67,52 @@ final class ClassIndex {
                         map.computeIfAbsent(each, any -> new ArrayList<>()).add(value));
     }
 
-    Trees trees() {
+    public Trees trees() {
         return trees;
     }
 
     /** Returns the element that a tree declares or refers to. A compile error may leave it without one. */
-    Optional<Element> element(TreePath path) {
+    public Optional<Element> element(TreePath path) {
         return Optional.ofNullable(trees.getElement(path));
     }
 
-    Optional<TypeMirror> type(TreePath path) {
+    public Optional<TypeMirror> type(TreePath path) {
         return Optional.ofNullable(trees.getTypeMirror(path));
     }
 
     /** Returns whether the type of an expression is the named class or a subtype of it. */
-    boolean hasType(TreePath path, String name) {
+    public boolean hasType(TreePath path, String name) {
         return type(path).filter(each -> Names.is(each, name)).isPresent();
     }
 
     /** Returns whether a tree is a call of the named method on an actor's context. */
-    boolean isContextCall(TreePath call, String method) {
+    public boolean isContextCall(TreePath call, String method) {
         return Syntax.methodName(call).equals(method) && isMemberOf(call, Names.CONTEXT);
     }
 
     /** Returns whether the tree declares a method with one of Casty's annotations, given by its simple name. */
-    boolean isMethodWith(TreePath path, String annotation) {
+    public boolean isMethodWith(TreePath path, String annotation) {
         return path.getLeaf() instanceof MethodTree
                 && element(path).stream().anyMatch(each -> Names.isAnnotated(each, annotation));
     }
 
     /** Returns whether a tree refers to a member of the named class or of a subtype. */
-    boolean isMemberOf(TreePath path, String type) {
+    public boolean isMemberOf(TreePath path, String type) {
         return element(path).filter(each -> Names.isMemberOf(each, type)).isPresent();
     }
 
     /** Returns the places that mention a variable or method. */
-    List<TreePath> uses(Element element) {
+    public List<TreePath> uses(Element element) {
         return uses.getOrDefault(element, List.of());
     }
 
     /** Returns the initializer of a variable and all expressions that are assigned to it. */
-    List<TreePath> values(Element variable) {
+    public List<TreePath> values(Element variable) {
         return values.getOrDefault(variable, List.of());
     }
 
     /** Replaces a local variable or field that is assigned in only one place with the assigned expression. */
-    TreePath resolve(TreePath expression) {
+    public TreePath resolve(TreePath expression) {
         var seen = new HashSet<Element>();
         var resolved = expression;
         while (trees.getElement(resolved) instanceof VariableElement variable
@@ -125,14 +125,14 @@ final class ClassIndex {
     }
 
     /** Returns the declaration of the method in a call or method reference, if it is in this class. */
-    Optional<TreePath> callee(TreePath call) {
+    public Optional<TreePath> callee(TreePath call) {
         return Syntax.methodName(call).isEmpty()
                 ? Optional.empty()
                 : element(call).map(methods::get);
     }
 
     /** Returns the trees in {@code code} and in the methods of this class that it calls, directly or indirectly. */
-    List<Reached> reachable(TreePath code, Predicate<TreePath> isIncluded) {
+    public List<Reached> reachable(TreePath code, Predicate<TreePath> isIncluded) {
         var found = new ArrayList<Reached>();
         var visited = new HashSet<>(Set.of(code.getLeaf()));
         for (var site : Syntax.descendants(code, isIncluded)) {

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.AssignmentTree;
@@ -14,7 +14,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /** Recognizes the JDK's mutable containers, and the expressions that assign a variable or modify its container. */
-final class Mutations {
+public final class Mutations {
     /** Mutable classes that are not thread-safe. Their subclasses count too. */
     private static final List<String> UNSYNCHRONIZED = List.of(
             "java.lang.StringBuilder",
@@ -49,12 +49,12 @@ final class Mutations {
     private Mutations() {}
 
     /** Returns whether a type is an array, or a mutable JDK container that is not thread-safe. */
-    static boolean isUnsynchronized(TypeMirror type) {
+    public static boolean isUnsynchronized(TypeMirror type) {
         return type.getKind() == TypeKind.ARRAY || UNSYNCHRONIZED.stream().anyMatch(each -> Names.is(type, each));
     }
 
     /** Returns whether an expression is the target of an assignment, increment or decrement. */
-    static boolean isAssigned(TreePath use) {
+    public static boolean isAssigned(TreePath use) {
         return switch (Syntax.parent(use).getLeaf()) {
             case AssignmentTree assignment -> Syntax.isChild(use, assignment.getVariable());
             case CompoundAssignmentTree assignment -> Syntax.isChild(use, assignment.getVariable());
@@ -64,7 +64,7 @@ final class Mutations {
     }
 
     /** Returns whether the container that an expression evaluates to is modified there. */
-    static boolean isModified(ClassIndex index, TreePath use) {
+    public static boolean isModified(ClassIndex index, TreePath use) {
         var parent = Syntax.parent(use);
         if (parent.getLeaf() instanceof ArrayAccessTree access) {
             return Syntax.isChild(use, access.getExpression()) && (isAssigned(parent) || isModifiedRow(index, parent));

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Navigates syntax trees. Parentheses and casts are skipped in both directions. */
-final class Syntax {
+public final class Syntax {
     private Syntax() {}
 
     /** Returns the path of a direct child, without the parentheses and casts around it. */
-    static TreePath child(TreePath parent, Tree child) {
+    public static TreePath child(TreePath parent, Tree child) {
         var path = new TreePath(parent, child);
         return switch (child) {
             case ParenthesizedTree parenthesized -> child(path, parenthesized.getExpression());
@@ -35,7 +35,7 @@ final class Syntax {
     }
 
     /** Returns the expression or statement that uses an expression. */
-    static TreePath parent(TreePath expression) {
+    public static TreePath parent(TreePath expression) {
         var parent = expression.getParentPath();
         return parent.getLeaf() instanceof ParenthesizedTree || parent.getLeaf() instanceof TypeCastTree
                 ? parent(parent)
@@ -43,29 +43,29 @@ final class Syntax {
     }
 
     /** Returns whether {@code expression} is the given child of its {@link #parent}. */
-    static boolean isChild(TreePath expression, @Nullable Tree child) {
+    public static boolean isChild(TreePath expression, @Nullable Tree child) {
         return child != null && child(parent(expression), child).getLeaf() == expression.getLeaf();
     }
 
     /** Returns a tree and the trees around it, innermost first. */
-    static Stream<TreePath> ancestors(TreePath path) {
+    public static Stream<TreePath> ancestors(TreePath path) {
         return Stream.iterate(path, Objects::nonNull, TreePath::getParentPath);
     }
 
     /** Returns the innermost method or constructor around a tree. */
-    static Optional<TreePath> enclosingMethod(TreePath path) {
+    public static Optional<TreePath> enclosingMethod(TreePath path) {
         return ancestors(path)
                 .filter(each -> each.getLeaf() instanceof MethodTree)
                 .findFirst();
     }
 
     /** Returns a tree and all trees in it, in source order. */
-    static List<TreePath> descendants(TreePath root) {
+    public static List<TreePath> descendants(TreePath root) {
         return descendants(root, any -> true);
     }
 
     /** Returns a tree and the trees in it, omitting each subtree that {@code isIncluded} rejects. */
-    static List<TreePath> descendants(TreePath root, Predicate<TreePath> isIncluded) {
+    public static List<TreePath> descendants(TreePath root, Predicate<TreePath> isIncluded) {
         var found = new ArrayList<>(List.of(root));
         new TreePathScanner<Void, Void>() {
             @Override
@@ -85,7 +85,7 @@ final class Syntax {
     }
 
     /** Returns the name of the method in a call or method reference, or an empty string for any other tree. */
-    static String methodName(TreePath call) {
+    public static String methodName(TreePath call) {
         return switch (call.getLeaf()) {
             case MemberReferenceTree reference -> reference.getName().toString();
             case MethodInvocationTree invocation ->
@@ -99,7 +99,7 @@ final class Syntax {
     }
 
     /** Returns the expression before the dot of a call, or before the colons of a method reference. */
-    static Optional<TreePath> receiver(TreePath call) {
+    public static Optional<TreePath> receiver(TreePath call) {
         if (call.getLeaf() instanceof MemberReferenceTree reference) {
             return Optional.of(child(call, reference.getQualifierExpression()));
         }
@@ -110,7 +110,7 @@ final class Syntax {
     }
 
     /** Returns the call or method reference whose {@link #receiver} is this expression. */
-    static Optional<TreePath> callOn(TreePath expression) {
+    public static Optional<TreePath> callOn(TreePath expression) {
         var parent = parent(expression);
         if (parent.getLeaf() instanceof MemberReferenceTree) {
             return Optional.of(parent);
@@ -123,7 +123,7 @@ final class Syntax {
     }
 
     /** Returns the arguments of a method or constructor call, or an empty list for any other tree. */
-    static List<TreePath> arguments(TreePath call) {
+    public static List<TreePath> arguments(TreePath call) {
         List<? extends ExpressionTree> arguments = switch (call.getLeaf()) {
             case MethodInvocationTree invocation -> invocation.getArguments();
             case NewClassTree creation -> creation.getArguments();

@@ -1,22 +1,22 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 
 /** Derives the names of an actor's generated ref and context. */
-final class ActorRefs {
+public final class ActorRefs {
     private static final String PREFIX = "dev.casty.annotation.Prefix";
 
     private ActorRefs() {}
 
     /** The qualified name of an actor's generated ref. */
-    static String refOf(TypeElement actor) {
+    public static String refOf(TypeElement actor) {
         return prefix(actor) + "Ref";
     }
 
     /** The qualified name of an actor's generated context. */
-    static String contextOf(TypeElement actor) {
+    public static String contextOf(TypeElement actor) {
         return prefix(actor) + "Context";
     }
 

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -7,21 +7,21 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /** Determines whether a record stores its constructor arguments without a defensive copy. */
-final class Records {
+public final class Records {
     private Records() {}
 
     /**
      * Returns whether a type is a record that stores its arguments without copying them. That is known only if the
      * record is being compiled and its canonical constructor is implicit.
      */
-    static boolean storesArguments(Elements elements, Element type) {
+    public static boolean storesArguments(Elements elements, Element type) {
         return type.getKind() == ElementKind.RECORD
                 && ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
                         .anyMatch(each -> isImplicit(elements, each));
     }
 
     /** Returns whether a record constructor was supplied by the compiler. */
-    static boolean isImplicit(Elements elements, Element constructor) {
+    public static boolean isImplicit(Elements elements, Element constructor) {
         return constructor.getKind() == ElementKind.CONSTRUCTOR
                 && constructor.getEnclosingElement() instanceof TypeElement type
                 && type.getKind() == ElementKind.RECORD

@@ -1,4 +1,4 @@
-package dev.casty.lint;
+package dev.casty.lint.source;
 
 import java.util.List;
 import java.util.Set;
@@ -11,38 +11,38 @@ import javax.lang.model.type.TypeMirror;
 import org.jspecify.annotations.Nullable;
 
 /** Matches types, members and annotations by qualified name, so that the plugin doesn't depend on the runtime. */
-final class Names {
-    static final String CONTEXT = "dev.casty.ActorContext";
-    static final String REF = "dev.casty.ActorRef";
-    static final String REPLY_TO = "dev.casty.ReplyTo";
+public final class Names {
+    public static final String CONTEXT = "dev.casty.ActorContext";
+    public static final String REF = "dev.casty.ActorRef";
+    public static final String REPLY_TO = "dev.casty.ReplyTo";
 
     private Names() {}
 
     /** Returns whether an element has one of Casty's annotations, which is given by its simple name. */
-    static boolean isAnnotated(Element element, String annotation) {
+    public static boolean isAnnotated(Element element, String annotation) {
         return element.getAnnotationMirrors().stream()
                 .anyMatch(each -> of(each.getAnnotationType()).equals("dev.casty.annotation." + annotation));
     }
 
     /** Returns whether an element has one of Casty's annotations, which are given by their simple names. */
-    static boolean hasAny(Element element, List<String> annotations) {
+    public static boolean hasAny(Element element, List<String> annotations) {
         return annotations.stream().anyMatch(each -> isAnnotated(element, each));
     }
 
     /** Returns the qualified name of a type's class, or an empty string if it has none. */
-    static String of(TypeMirror type) {
+    public static String of(TypeMirror type) {
         return type instanceof DeclaredType declared && declared.asElement() instanceof TypeElement element
                 ? element.getQualifiedName().toString()
                 : "";
     }
 
     /** Returns whether an element is a member of the named class or of a subtype. */
-    static boolean isMemberOf(Element member, String type) {
+    public static boolean isMemberOf(Element member, String type) {
         return member.getEnclosingElement() instanceof TypeElement owner && is(owner.asType(), type);
     }
 
     /** Whether an element is {@code deliverTo} or one of its variants, on an actor's context. */
-    static boolean isDeliverTo(@Nullable Element element) {
+    public static boolean isDeliverTo(@Nullable Element element) {
         return element != null
                 && (element.getSimpleName().toString().startsWith("deliverTo")
                         || element.getSimpleName().contentEquals("compensate"))
@@ -50,7 +50,7 @@ final class Names {
     }
 
     /** Returns whether a type is the named class or a subtype of it. */
-    static boolean is(TypeMirror type, String name) {
+    public static boolean is(TypeMirror type, String name) {
         return type.getKind() == TypeKind.DECLARED
                 && ((DeclaredType) type).asElement() instanceof TypeElement element
                 && (element.getQualifiedName().contentEquals(name)
@@ -59,7 +59,7 @@ final class Names {
     }
 
     /** Returns the qualified names of a type's class and all its supertypes. */
-    static Set<String> supertypes(TypeMirror type) {
+    public static Set<String> supertypes(TypeMirror type) {
         var names = new TreeSet<String>();
         if (type.getKind() == TypeKind.DECLARED && ((DeclaredType) type).asElement() instanceof TypeElement element) {
             names.add(element.getQualifiedName().toString());
