@@ -360,10 +360,10 @@ public interface ActorContext<R extends ActorRef> {
     void reply(@Nullable Object reply);
 
     /**
-     * Rejects the current message without failing the actor. The handler's return value is ignored. The ask fails with an
-     * {@link ActorFailedException} that has this cause, whatever its reply type is. A refused {@code send} or timer
-     * message is reported as a dead letter. So is a refused delivery, reply or reminder, which is not retried. Events and
-     * compensations are retried.
+     * Rejects the current message without failing the actor. It also works in a handler that returns a value, which is
+     * then ignored. The ask fails with an {@link ActorFailedException} that has this cause, whatever its reply type is.
+     * A refused {@code send} or timer message is reported as a dead letter. So is a refused delivery, reply or reminder,
+     * which is not retried. Events and compensations are retried.
      *
      * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped.
      *

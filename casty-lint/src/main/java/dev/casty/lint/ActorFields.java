@@ -24,7 +24,7 @@ import javax.lang.model.type.TypeMirror;
 /** Determines which fields of an actor or behavior change after the actor has started. */
 final class ActorFields {
     /** The methods that run before an instance handles its first message. */
-    private static final List<String> START_HOOKS = List.of("OnStart", "PostRestart", "LoadState");
+    static final List<String> START_HOOKS = List.of("OnStart", "PostRestart", "LoadState");
 
     private final ClassIndex index;
     private final List<TypeMirror> owners;

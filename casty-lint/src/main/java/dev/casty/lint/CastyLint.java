@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Plugin;
 import com.sun.source.util.Trees;
+import dev.casty.lint.source.Classes;
 import java.util.List;
 
 /** The javac plugin. It starts automatically when it is on the processor path, without {@code -Xplugin:CastyLint}. */
@@ -21,6 +22,7 @@ public final class CastyLint implements Plugin {
 
     @Override
     public void init(JavacTask task, String... options) {
+        var classes = new Classes(task.getElements(), task.getTypes());
         // Created for each compilation, because AskCycleCheck collects asks across classes.
         var checks = List.of(
                 new AskCycleCheck(),
@@ -35,7 +37,12 @@ public final class CastyLint implements Plugin {
                 new StartHookCheck(),
                 new CapturedStateCheck(),
                 new ViewTimeCheck(),
-                new StageAfterChangeCheck());
-        task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
+                new StageAfterChangeCheck(),
+                new ReplyTypeCheck(classes),
+                new DroppedReturnCheck(),
+                new NonDurableContextCheck(),
+                new StoredLambdaCheck(task.getElements()));
+        List<CallCheck> callChecks = List.of(new NarrowingCheck(classes), new NonDurableSpecCheck(task.getElements()));
+        task.addTaskListener(new CheckRunner(Trees.instance(task), checks, callChecks));
     }
 }

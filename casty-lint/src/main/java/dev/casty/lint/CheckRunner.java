@@ -1,28 +1,43 @@
 package dev.casty.lint;
 
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 import dev.casty.lint.source.ActorClasses;
 import dev.casty.lint.source.ClassIndex;
+import dev.casty.lint.source.Syntax;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 
 /** Runs the checks on each top-level class as soon as javac has resolved its names and types. */
-record CheckRunner(Trees trees, List<Check> checks) implements TaskListener {
+record CheckRunner(Trees trees, List<Check> checks, List<CallCheck> callChecks) implements TaskListener {
     @Override
     public void finished(TaskEvent event) {
         if (event.getKind() == TaskEvent.Kind.ANALYZE && event.getTypeElement() != null) {
             var type = trees.getPath(event.getTypeElement());
             if (type != null) { // package-info has no class tree
-                guarded(type, "all checks", () -> check(type));
+                guarded(type, "all checks", () -> {
+                    checkActors(type);
+                    checkCalls(type);
+                });
             }
         }
     }
 
-    private void check(TreePath type) {
+    private void checkCalls(TreePath type) {
+        var calls = Syntax.descendants(type).stream()
+                .filter(each -> each.getLeaf() instanceof MethodInvocationTree)
+                .toList();
+        var warnings = new Warnings(trees);
+        for (var check : callChecks) {
+            guarded(type, "a check", () -> calls.forEach(call -> check.check(trees, call, warnings)));
+        }
+    }
+
+    private void checkActors(TreePath type) {
         var actors = ActorClasses.in(trees, type);
         if (actors.isEmpty()) {
             return;

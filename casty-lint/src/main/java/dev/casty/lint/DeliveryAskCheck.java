@@ -1,10 +1,8 @@
 package dev.casty.lint;
 
-import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ActorClasses;
 import dev.casty.lint.source.ClassIndex;
-import dev.casty.lint.source.Names;
 import dev.casty.lint.source.Syntax;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +17,7 @@ final class DeliveryAskCheck implements Check {
         for (var call : ActorClasses.ownCode(index.trees(), actor)) {
             var method = Syntax.methodName(call);
             if (ASKS.contains(method)
-                    && Syntax.receiver(call)
-                            .filter(ref -> isDeliveryRef(index, ref))
-                            .isPresent()) {
+                    && Syntax.receiver(call).filter(index::isDeliveryRef).isPresent()) {
                 warnings.print(
                         CODE,
                         call,
@@ -31,11 +27,5 @@ final class DeliveryAskCheck implements Check {
                                 "or call " + method + "(...) without deliverTo if the request may be lost"));
             }
         }
-    }
-
-    private static boolean isDeliveryRef(ClassIndex index, TreePath ref) {
-        var value = index.resolve(ref);
-        return value.getLeaf() instanceof MethodInvocationTree
-                && Names.isDeliverTo(index.trees().getElement(value));
     }
 }

@@ -2,16 +2,11 @@ package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ActorClasses;
-import dev.casty.lint.source.ActorRefs;
+import dev.casty.lint.source.ActorContexts;
 import dev.casty.lint.source.ClassIndex;
-import dev.casty.lint.source.Handler;
 import dev.casty.lint.source.Names;
 import dev.casty.lint.source.Syntax;
 import java.util.List;
-import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
-import javax.lang.model.element.TypeElement;
-import javax.lang.model.element.VariableElement;
 
 /**
  * Warns about {@code deliverTo} on the context of an actor that is not {@code @Durable}, where it always throws. A
@@ -31,7 +26,7 @@ final class NonDurableDeliveryCheck implements Check {
         for (var call : ActorClasses.ownCode(index.trees(), actor)) {
             if (Syntax.receiver(call)
                     .filter(any -> Names.isDeliverTo(index.trees().getElement(call)))
-                    .filter(context -> isOwnContext(index, context, actorClass.get(), actor))
+                    .filter(context -> ActorContexts.isOwn(index, context, actorClass.get(), actor))
                     .isPresent()) {
                 warnings.print(
                         CODE,
@@ -42,20 +37,5 @@ final class NonDurableDeliveryCheck implements Check {
                                 "or send without deliverTo if the message may be lost"));
             }
         }
-    }
-
-    /** An abstract behavior is excluded, because it may be the base class of a durable actor's behavior. */
-    private static boolean isOwnContext(ClassIndex index, TreePath context, TypeElement actorClass, TreePath code) {
-        if (index.hasType(context, ActorRefs.contextOf(actorClass))) {
-            return true;
-        }
-        return index.trees().getElement(context) instanceof VariableElement variable
-                && variable.getEnclosingElement() instanceof ExecutableElement method
-                && method.getParameters().contains(variable)
-                && Handler.isCalledByRuntime(method)
-                && index.element(code)
-                        .filter(owner -> owner.equals(method.getEnclosingElement())
-                                && !owner.getModifiers().contains(Modifier.ABSTRACT))
-                        .isPresent();
     }
 }

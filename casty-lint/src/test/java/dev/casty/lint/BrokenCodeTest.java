@@ -48,6 +48,15 @@ class BrokenCodeTest {
                     Runnable loop = loop;
                     new Thread(loop);
                     try { missing(); } catch (Missing | Other e) { break nowhere; }
+                    ctx.reply();
+                    ctx.reply(missing);
+                    ctx.reply(new Missing());
+                    ctx.call(new Missing(() -> {}));
+                    ctx.self().as();
+                    ctx.self().as(Missing.class);
+                    BrokenRef.spec(missing).durable().scope(missing).durable(missing);
+                    dev.casty.Recipient<String> cycle = text -> cycle.send(missing);
+                    if (go instanceof Missing other) { ctx.reply(null); }
                     switch (missing) { case A -> replyTo.send(); default -> replyTo.send(missing); }
                 }
 
@@ -74,7 +83,9 @@ class BrokenCodeTest {
         var code = new Code(List.of("abstract class Idle implements dev.casty.Behavior {}"));
 
         var messages = code.compile(
-                folder, task -> task.addTaskListener(new CheckRunner(Trees.instance(task), List.of(failing, working))));
+                folder,
+                task -> task.addTaskListener(
+                        new CheckRunner(Trees.instance(task), List.of(failing, working), List.of())));
 
         assertThat(messages)
                 .extracting(CompilerMessage::text)

@@ -3,6 +3,7 @@ package dev.casty.lint;
 import static java.util.stream.Collectors.joining;
 
 import com.sun.source.util.JavacTask;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ record Code(List<String> files) {
     /** A warning, an error or a note from the plugin. Lines are counted from 1. */
     record CompilerMessage(String file, long line, String text) {}
 
+    /** Compiles into a folder. Classes that are already there are on the class path. */
     List<CompilerMessage> compile(Path folder) throws IOException {
         return compile(folder, task -> {});
     }
@@ -44,7 +46,17 @@ record Code(List<String> files) {
         var javac = ToolProvider.getSystemJavaCompiler();
         try (var manager = javac.getStandardFileManager(found, Locale.ROOT, null)) {
             var path = System.getProperty("java.class.path");
-            var options = List.of("-cp", path, "-processorpath", path, "-proc:full", "-d", folder.toString());
+            var classPath = path + File.pathSeparator + folder;
+            var options = List.of(
+                    "-cp",
+                    classPath,
+                    "-processorpath",
+                    path,
+                    "-proc:full",
+                    "-Xmaxwarns",
+                    "1000",
+                    "-d",
+                    folder.toString());
             var task = (JavacTask) javac.getTask(
                     new StringWriter(), manager, found, options, null, manager.getJavaFileObjectsFromPaths(paths));
             setup.accept(task);

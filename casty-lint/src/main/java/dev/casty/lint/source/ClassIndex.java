@@ -4,6 +4,7 @@ import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
@@ -88,6 +89,12 @@ public final class ClassIndex {
     /** Returns whether a tree is a call of the named method on an actor's context. */
     public boolean isContextCall(TreePath call, String method) {
         return Syntax.methodName(call).equals(method) && isMemberOf(call, Names.CONTEXT);
+    }
+
+    /** Returns whether an expression is a ref from {@code deliverTo} or one of its variants. */
+    public boolean isDeliveryRef(TreePath expression) {
+        var value = resolve(expression);
+        return value.getLeaf() instanceof MethodInvocationTree && Names.isDeliverTo(trees.getElement(value));
     }
 
     /** Returns whether the tree declares a method with one of Casty's annotations, given by its simple name. */

@@ -36,6 +36,11 @@ public final class Names {
                 : "";
     }
 
+    /** Returns the qualified name of the class that declares a member, or an empty string if there is none. */
+    public static String ofOwner(Element member) {
+        return member.getEnclosingElement() instanceof TypeElement owner ? of(owner.asType()) : "";
+    }
+
     /** Returns whether an element is a member of the named class or of a subtype. */
     public static boolean isMemberOf(Element member, String type) {
         return member.getEnclosingElement() instanceof TypeElement owner && is(owner.asType(), type);

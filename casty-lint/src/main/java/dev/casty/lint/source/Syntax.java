@@ -1,7 +1,9 @@
 package dev.casty.lint.source;
 
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
@@ -57,6 +59,11 @@ public final class Syntax {
         return ancestors(path)
                 .filter(each -> each.getLeaf() instanceof MethodTree)
                 .findFirst();
+    }
+
+    /** Returns whether a tree is a lambda or a class, whose code doesn't run where it is written. */
+    public static boolean isLambdaOrClass(TreePath path) {
+        return path.getLeaf() instanceof LambdaExpressionTree || path.getLeaf() instanceof ClassTree;
     }
 
     /** Returns a tree and all trees in it, in source order. */
