@@ -41,9 +41,13 @@ final class RoundOutput {
         postponed.clear();
     }
 
-    /** Announces that this round generates the actor of a saga. */
-    void beforeSaga(Declaration saga, ClassName actor) {
-        if (build.tool() == BuildTool.ECJ) {
+    /**
+     * Announces that this round generates the actor of a saga.
+     *
+     * @param replacesActor whether Eclipse's builder has an earlier version of such an actor, which causes a restart anyway
+     */
+    void beforeSaga(Declaration saga, ClassName actor, boolean replacesActor) {
+        if (build.tool() == BuildTool.ECJ || build.tool() == BuildTool.ECLIPSE && !replacesActor) {
             write(Generator.referenceTo(actor, saga), saga);
             isPostponing = true;
         }

@@ -55,6 +55,12 @@ final class RoundProcessor {
     /** The names of the classes that were deferred to this round. */
     private Set<String> deferred = new LinkedHashSet<>();
 
+    /**
+     * The actors of sagas that the previous round has generated again. Eclipse doesn't present one to this round if it has
+     * also been compiling the earlier version.
+     */
+    private List<String> replaced = List.of();
+
     RoundProcessor(ProcessingEnvironment environment, IncrementalBuild build) {
         this.environment = environment;
         this.build = build;
@@ -111,6 +117,7 @@ final class RoundProcessor {
         unions.forEach(names::addUnion);
         return Stream.of(
                         deferred.stream().flatMap(this::find),
+                        replaced.stream().flatMap(this::find),
                         sagas.stream(),
                         actors.stream(),
                         unions.stream(),
@@ -156,10 +163,19 @@ final class RoundProcessor {
     private void finish(List<ClassResult> results, boolean isLast, Compilation compilation) {
         var before = deferred;
         deferred = new LinkedHashSet<>();
-        results.stream()
+        var sagas = results.stream()
                 .filter(each -> !isLast && each.complete() && Sagas.isSaga(each.type()))
+                .toList();
+        replaced = sagas.stream()
+                .filter(each ->
+                        build.tool() == BuildTool.ECLIPSE && each.violations().isEmpty())
+                .map(each -> Sagas.actorName(each.type()).canonicalName())
+                .filter(each -> compilation.find(each).isPresent())
+                .toList();
+        sagas.stream()
                 .findFirst()
-                .ifPresent(each -> output.beforeSaga(each.declaration(), Sagas.actorName(each.type())));
+                .ifPresent(each ->
+                        output.beforeSaga(each.declaration(), Sagas.actorName(each.type()), !replaced.isEmpty()));
         for (var each : results) {
             if (each.complete() || isLast || before.contains(each.name())) {
                 emit(each, isLast, compilation);

@@ -78,13 +78,12 @@ public final class IncrementalBuild {
         }
     }
 
-    /** A new version of a jar causes a full build in Eclipse. Gradle tracks what generated code uses from other modules. */
+    /** Gradle tracks what generated code uses from other modules, and processes its originating class again. */
     private boolean mayChangeUnnoticed(TypeElement type, Compilation compilation) {
         var files = compilation.names().sourceFiles();
         return !Compilation.isGenerated(type)
-                && (files.locationOf(type).isPresent()
-                        || files.locator().outputFileOf(ClassName.get(type)).isPresent()
-                        || tool == BuildTool.ECLIPSE
-                                && files.locator().classFileOf(type).isPresent());
+                && (tool == BuildTool.ECLIPSE
+                        || files.locationOf(type).isPresent()
+                        || files.locator().outputFileOf(ClassName.get(type)).isPresent());
     }
 }

@@ -4,12 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.source.InputLog.Extent;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,8 +33,7 @@ record Input(ClassName type, Extent extent, int checksum) {
         if (Compilation.isGenerated(type)) {
             return List.of();
         } else if (text.isEmpty()) {
-            return files.locator().classFileOf(type).flatMap(Input::checksum).stream()
-                    .toList();
+            return extent == Extent.WHOLE ? declarations(type) : List.of();
         }
         var named = files.classesNamedBy(type).stream().map(Compilation::qualifiedName);
         var words = extent == Extent.WHOLE
@@ -51,8 +45,7 @@ record Input(ClassName type, Extent extent, int checksum) {
 
     /** An annotation may take its value from a constant in another file. */
     private static Stream<String> annotationValues(TypeElement type) {
-        return Declarations.withNested(type)
-                .flatMap(each -> Stream.<Element>concat(Stream.of(each), each.getEnclosedElements().stream()))
+        return withMembers(type)
                 .flatMap(each -> each.getAnnotationMirrors().stream())
                 .filter(each -> each.getAnnotationType().toString().startsWith("dev.casty."))
                 .flatMap(each -> each.getElementValues().values().stream())
@@ -63,16 +56,22 @@ record Input(ClassName type, Extent extent, int checksum) {
                 .sorted();
     }
 
-    private static Optional<Integer> checksum(Path classFile) {
-        var outer = classFile.getFileName().toString().replace(".class", "");
-        try (var siblings = Files.newDirectoryStream(classFile.getParent(), "{" + outer + "," + outer + "$*}.class")) {
-            int sum = 0;
-            for (var each : siblings) {
-                sum += Arrays.hashCode(Files.readAllBytes(each));
-            }
-            return Optional.of(sum);
-        } catch (IOException unreadable) {
-            return Optional.empty();
-        }
+    /** Describes a class that is always read from its class file. */
+    private static List<String> declarations(TypeElement type) {
+        return withMembers(type)
+                .map(each -> each.getModifiers() + " " + each.asType() + " " + each + each.getAnnotationMirrors()
+                        + (each instanceof TypeElement nested ? relatives(nested) : ""))
+                .sorted()
+                .toList();
+    }
+
+    private static String relatives(TypeElement type) {
+        return type.getSuperclass() + " " + type.getInterfaces() + " " + type.getPermittedSubclasses() + " "
+                + type.getRecordComponents();
+    }
+
+    private static Stream<Element> withMembers(TypeElement type) {
+        return Declarations.withNested(type)
+                .flatMap(each -> Stream.concat(Stream.of(each), each.getEnclosedElements().stream()));
     }
 }

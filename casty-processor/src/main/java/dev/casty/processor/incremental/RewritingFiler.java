@@ -1,36 +1,36 @@
 package dev.casty.processor.incremental;
 
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.io.OutputStream;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
 import javax.annotation.processing.Filer;
+import javax.annotation.processing.FilerException;
 import javax.lang.model.element.Element;
 import javax.tools.FileObject;
+import javax.tools.ForwardingFileObject;
 import javax.tools.JavaFileManager.Location;
 import javax.tools.JavaFileObject;
 
 /**
- * Lets a later pass of Eclipse's builder replace the files of an earlier one. Eclipse refuses to create a file twice in
- * one build, although it may process an actor twice. It does accept new contents for a file that it has handed out.
+ * Lets Eclipse's builder generate a file twice in one build. It may process an actor in several passes, or give up an
+ * incremental build and delete its files for a full one, but its filer then refuses every name that it has seen.
  */
-final class RewritingFiler implements Filer {
-    private final Filer filer;
-    private final Map<String, JavaFileObject> sources = new HashMap<>();
-    private final Map<List<Object>, FileObject> resources = new HashMap<>();
+record RewritingFiler(Filer filer) implements Filer {
 
-    RewritingFiler(Filer filer) {
-        this.filer = filer;
-    }
-
+    /** Eclipse checks the name now, but reads it again when the file is closed. */
     @Override
     public JavaFileObject createSourceFile(CharSequence name, Element... origins) throws IOException {
-        var file = sources.get(name.toString());
-        if (file == null) {
-            file = filer.createSourceFile(name, origins);
-            sources.put(name.toString(), file);
+        try {
+            return filer.createSourceFile(name, origins);
+        } catch (FilerException alreadyCreated) {
+            var changing = new StringBuilder(name).append("$$Again");
+            var file = filer.createSourceFile(changing, origins);
+            changing.setLength(name.length());
+            return file;
         }
-        return file;
     }
 
     @Override
@@ -38,20 +38,41 @@ final class RewritingFiler implements Filer {
         return filer.createClassFile(name, origins);
     }
 
+    /** Nothing compiles a resource, so Eclipse need not notice that it is written again. */
     @Override
     public FileObject createResource(Location location, CharSequence pkg, CharSequence name, Element... origins)
             throws IOException {
-        var key = List.<Object>of(location, pkg.toString(), name.toString());
-        var file = resources.get(key);
-        if (file == null) {
-            file = filer.createResource(location, pkg, name, origins);
-            resources.put(key, file);
+        try {
+            return filer.createResource(location, pkg, name, origins);
+        } catch (FilerException alreadyCreated) {
+            return new WrittenDirectly(filer.getResource(location, pkg, name));
         }
-        return file;
     }
 
     @Override
     public FileObject getResource(Location location, CharSequence pkg, CharSequence name) throws IOException {
         return filer.getResource(location, pkg, name);
+    }
+
+    private static final class WrittenDirectly extends ForwardingFileObject<FileObject> {
+        WrittenDirectly(FileObject resource) {
+            super(resource);
+        }
+
+        @Override
+        public OutputStream openOutputStream() throws IOException {
+            return Files.newOutputStream(path());
+        }
+
+        @Override
+        public Writer openWriter() throws IOException {
+            return Files.newBufferedWriter(path());
+        }
+
+        private Path path() throws IOException {
+            var file = Path.of(toUri());
+            Files.createDirectories(Objects.requireNonNull(file.getParent(), "folder"));
+            return file;
+        }
     }
 }

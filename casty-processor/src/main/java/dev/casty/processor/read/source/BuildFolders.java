@@ -15,6 +15,8 @@ public final class BuildFolders {
     private static final List<String> MODULE_MARKERS =
             List.of("pom.xml", "build.gradle", "build.gradle.kts", ".project", "casty.schema", "src");
 
+    private static final List<String> PROJECT_MARKERS = List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
+
     private final Filer filer;
 
     public BuildFolders(Filer filer) {
@@ -46,10 +48,7 @@ public final class BuildFolders {
 
     /** Returns the source folders of the usual layouts: {@code src/main/java} and its siblings, or one such as {@code src}. */
     List<Path> likelySourceRoots() {
-        var module = classOutput().stream()
-                .flatMap(each -> Stream.iterate(each.getParent(), folder -> folder != null, Path::getParent))
-                .filter(folder -> MODULE_MARKERS.stream().anyMatch(each -> Files.exists(folder.resolve(each))))
-                .findFirst();
+        var module = module();
         return Stream.of(
                         module.stream().map(each -> each.resolve("src/main/java")),
                         module.stream()
@@ -62,6 +61,35 @@ public final class BuildFolders {
                 .filter(Files::isDirectory)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the source folders of the other modules, which are at most two levels below the project's folder. */
+    List<Path> sourceRootsOfSiblings() {
+        var project = module().map(Path::getParent)
+                .map(parent -> withAncestors(parent)
+                        .takeWhile(each -> has(each, PROJECT_MARKERS))
+                        .reduce(parent, (inner, outer) -> outer));
+        return project.stream()
+                .flatMap(BuildFolders::children)
+                .flatMap(each -> has(each, List.of("src")) ? Stream.of(each) : children(each))
+                .flatMap(each -> Stream.of(each.resolve("src/main/java"), each.resolve("src")))
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    private Optional<Path> module() {
+        return classOutput().map(Path::getParent).stream()
+                .flatMap(BuildFolders::withAncestors)
+                .filter(each -> has(each, MODULE_MARKERS))
+                .findFirst();
+    }
+
+    private static Stream<Path> withAncestors(Path folder) {
+        return Stream.iterate(folder, each -> each != null, Path::getParent);
+    }
+
+    private static boolean has(Path folder, List<String> anyOf) {
+        return anyOf.stream().anyMatch(each -> Files.exists(folder.resolve(each)));
     }
 
     /** Returns the entries of a folder, sorted, or none if it can't be listed. */

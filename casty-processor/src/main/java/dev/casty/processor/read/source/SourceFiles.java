@@ -144,15 +144,15 @@ public final class SourceFiles {
                 .toList();
     }
 
-    /** Returns the top-level classes in the package of a class. Eclipse's builder lists none, so its folder is read too. */
+    /** Returns the top-level classes in the package of a class from another module. */
     public Stream<TypeElement> classesBeside(TypeElement type) {
         var home = elements.getPackageOf(type);
-        var inFolder = locator.classFileOf(type).map(Path::getParent).stream()
-                .flatMap(BuildFolders::children)
-                .map(each -> each.getFileName().toString())
-                .filter(each -> each.matches("[^$-]+\\.class"))
-                .map(each -> ClassName.get(home.getQualifiedName().toString(), each.replace(".class", "")))
-                .flatMap(each -> find(each.canonicalName(), type));
+        var prefix = home.isUnnamed() ? "" : home.getQualifiedName() + ".";
+        var inFolder = locator.fileNamesBeside(type)
+                .filter(each -> each.endsWith(".java"))
+                .map(each -> prefix + each.substring(0, each.lastIndexOf('.')))
+                .filter(SourceVersion::isName)
+                .flatMap(each -> find(each, type));
         return Stream.concat(ElementFilter.typesIn(home.getEnclosedElements()).stream(), inFolder)
                 .distinct();
     }

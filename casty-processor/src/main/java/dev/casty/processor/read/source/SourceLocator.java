@@ -36,6 +36,7 @@ public final class SourceLocator {
 
     private final Set<Path> knownSourceRoots = new LinkedHashSet<>();
     private @Nullable List<Path> likelySourceRoots;
+    private @Nullable List<Path> siblingSourceRoots;
 
     /** By top-level class. Elements would be invalid in the next round. */
     private final Map<ClassName, Optional<Source>> found = new HashMap<>();
@@ -90,9 +91,21 @@ public final class SourceLocator {
                 .filter(Files::isRegularFile);
     }
 
-    /** Returns the class file that the compiler has read, if it is not in an archive. */
-    public Optional<Path> classFileOf(TypeElement type) {
-        return compilersFile(type, JavaFileObject.Kind.CLASS).flatMap(each -> BuildFolders.pathOf(each.toUri()));
+    /**
+     * Returns the names of the source files beside a class of another module, if the compiler hides where that comes
+     * from. Eclipse's builder does, and can't list a package either.
+     */
+    Stream<String> fileNamesBeside(TypeElement type) {
+        if (isFromClassFile(type)) {
+            return Stream.empty();
+        }
+        if (siblingSourceRoots == null) {
+            siblingSourceRoots = folders.sourceRootsOfSiblings();
+        }
+        var folder = ClassName.get(type).packageName().replace('.', '/');
+        return siblingSourceRoots.stream()
+                .flatMap(each -> BuildFolders.children(each.resolve(folder)))
+                .map(each -> each.getFileName().toString());
     }
 
     /** Whether the compiler is known to have read the declaration from a class file. */
