@@ -88,7 +88,7 @@ public record ExceptionReader(Compilation compilation, TypeReader types, TypeTab
                 new ThrowStatements(compilation.elements(), compilation.names().sourceFiles()).in(actor));
         found.addAll(KotlinExceptions.of(compilation, actor));
         Declarations.withEnclosing(actor).forEach(each -> found.addAll(encoded(each)));
-        found.addAll(new ReachableExceptions(compilation, actor).all());
+        found.addAll(ReachableExceptions.of(compilation, actor));
         var refusals = new LinkedHashSet<TypeElement>();
         forEachRefusal((type, origin) -> concreteClasses(type).forEach(refusals::add));
         var userDefined = found.stream()

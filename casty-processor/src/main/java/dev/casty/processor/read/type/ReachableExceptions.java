@@ -41,31 +41,40 @@ final class ReachableExceptions {
     private final Queue<TypeElement> pending = new ArrayDeque<>();
     private final Set<TypeElement> found = new LinkedHashSet<>();
 
-    /** The exceptions that are named by a class on which generated code can depend. */
-    private final Set<TypeElement> tracked = new HashSet<>();
+    /** Whether to leave out the classes whose changes an incremental build may miss. */
+    private final boolean isTrackedOnly;
 
-    ReachableExceptions(Compilation compilation, TypeElement actor) {
+    private ReachableExceptions(Compilation compilation, TypeElement actor, boolean isTrackedOnly) {
         this.compilation = compilation;
         this.actor = actor;
+        this.isTrackedOnly = isTrackedOnly;
         files = compilation.names().sourceFiles();
+    }
+
+    static List<TypeElement> of(Compilation compilation, TypeElement actor) {
+        return new ReachableExceptions(compilation, actor, false).search();
+    }
+
+    /** Returns the exceptions that an incremental build might have missed, if they had been added after the actor. */
+    static List<TypeElement> untracked(Compilation compilation, TypeElement actor) {
+        var tracked = new ReachableExceptions(compilation, actor, true).search();
+        return of(compilation, actor).stream()
+                .filter(each -> !tracked.contains(each))
+                .toList();
+    }
+
+    private List<TypeElement> search() {
         TypeHierarchy.of(actor).classes().forEach(this::add);
         while (!pending.isEmpty()) {
             visit(pending.remove());
         }
-    }
-
-    List<TypeElement> all() {
         return found.stream().filter(each -> !compilation.isAuxiliary(each)).toList();
-    }
-
-    /** Returns the exceptions that an incremental build would have missed, if they had been added after the actor. */
-    List<TypeElement> untracked() {
-        return all().stream().filter(each -> !tracked.contains(each)).toList();
     }
 
     private void add(TypeElement type) {
         var topLevel = Declarations.topLevel(type);
-        if (seen.add(topLevel) && !isGenerated(topLevel)) {
+        boolean isTracked = topLevel.equals(Declarations.topLevel(actor)) || compilation.canReferTo(topLevel, actor);
+        if (seen.add(topLevel) && !isGenerated(topLevel) && (isTracked || !isTrackedOnly)) {
             pending.add(topLevel);
         }
     }
@@ -80,7 +89,7 @@ final class ReachableExceptions {
                 KotlinClass.isKotlin(type) ? Optional.<List<TypeElement>>empty() : files.classesCompiledInto(type);
         if (compiled.isPresent()) {
             follow(type, compiled.get(), exceptions(compiled.get().stream()));
-        } else if (isOfApplication(type) && seen.add(KotlinClass.packageOf(type))) {
+        } else if (!isTrackedOnly && isOfApplication(type) && seen.add(KotlinClass.packageOf(type))) {
             found.addAll(exceptions(files.classesBeside(type).flatMap(Declarations::withNested)));
         }
     }
@@ -88,10 +97,6 @@ final class ReachableExceptions {
     private void follow(TypeElement type, List<TypeElement> named, List<TypeElement> thrown) {
         found.addAll(exceptions(Declarations.withNested(type)));
         found.addAll(thrown);
-        if (compilation.canReferTo(type, actor)) {
-            tracked.addAll(exceptions(Declarations.withNested(type)));
-            tracked.addAll(thrown);
-        }
         named.stream().filter(each -> !isActor(Declarations.topLevel(each))).forEach(this::add);
     }
 

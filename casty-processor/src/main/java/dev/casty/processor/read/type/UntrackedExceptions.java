@@ -23,8 +23,9 @@ public final class UntrackedExceptions {
                 .map(ClassName::get);
         var declared = Stream.concat(thrown, actor.refusals().stream().flatMap(each -> each.classes().stream()))
                 .collect(Collectors.toSet());
-        var untracked = new ReachableExceptions(compilation, type)
-                .untracked().stream().map(ClassName::get).toList();
+        var untracked = ReachableExceptions.untracked(compilation, type).stream()
+                .map(ClassName::get)
+                .toList();
         return actor.exceptions().stream()
                 .map(ExceptionModel::name)
                 .filter(each -> untracked.contains(each) && !declared.contains(each))
