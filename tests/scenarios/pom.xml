@@ -47,6 +47,13 @@
       <artifactId>junit-platform-console</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Drives Eclipse's language server. -->
+    <dependency>
+      <groupId>org.eclipse.lsp4j</groupId>
+      <artifactId>org.eclipse.lsp4j</artifactId>
+      <version>0.24.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For projections that use JPA. -->
     <dependency>
       <groupId>org.springframework</groupId>
