@@ -356,11 +356,8 @@ final class SchemaGate {
         if (!hasErrors && named.isEmpty()) { // a named file may be shared with modules that the compiler can't see
             baselines.values().stream()
                     .flatMap(Optional::stream)
-                    .flatMap(
-                            each -> RemovedActors.in(
-                                    each.schema(), new SourceDeclarationLookup(compilation), moduleDefaults.version())
-                                    .stream())
-                    .forEach(each -> addRemark(missingSeverity(each.defaults()), each.message()));
+                    .flatMap(each -> RemovedActors.in(each.schema(), new SourceDeclarationLookup(compilation)).stream())
+                    .forEach(each -> addRemark(missingSeverity(moduleDefaults.version()), each));
         }
         remarks.forEach((text, kind) -> environment.getMessager().printMessage(kind, text));
         if (!hasErrors) {

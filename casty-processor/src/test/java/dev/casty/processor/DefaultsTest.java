@@ -96,12 +96,13 @@ class DefaultsTest {
     }
 
     @Test
-    void aDeletedClassIsReportedAccordingToItsRecordedVersion() {
-        module.release(actor("Cart", "defaults = 1") + actor("Old", "defaults = 1") + actor("Till", "defaults = 3"));
+    void aDeletedClassStaysANoteInAModuleWithoutTheOption() {
+        module.release(actor("Cart", "defaults = 1") + actor("Till", "defaults = 3"));
 
         assertThat(module.remarks(actor("Cart", "defaults = 1")))
-                .anyMatch(each -> each.startsWith("NOTE: [CASTY-0222] the durable actor shop.Old "))
-                .anyMatch(each -> each.startsWith("WARNING: [CASTY-0222] the durable actor shop.Till "));
+                .singleElement()
+                .asString()
+                .startsWith("NOTE: [CASTY-0222] the durable actor shop.Till ");
     }
 
     @Test

@@ -9,18 +9,8 @@ import java.util.List;
 public final class RemovedActors {
     private RemovedActors() {}
 
-    /** A deleted class, and the version of the defaults that it had. */
-    public record Removed(String actor, int defaults) {
-        /** Returns the text of a remark. It has no position, because no source is left that it could point to. */
-        public String message() {
-            return "[" + Code.REMOVED + "] the durable actor " + actor
-                    + " no longer exists, so its stored states and pending deliveries would be stranded. Restore"
-                    + " the class, or delete its lines from casty.schema once no journal has them";
-        }
-    }
-
-    /** Takes the version of the defaults to assume for a class if the file records none. */
-    public static List<Removed> in(Schema recorded, DeclarationLookup declarations, int moduleDefaults) {
+    /** Returns a warning for each. It has no position, because no source is left that it could point to. */
+    public static List<String> in(Schema recorded, DeclarationLookup declarations) {
         return recorded.facts().stream()
                 .filter(each -> each.verb().isState())
                 .map(Fact::subject)
@@ -28,11 +18,9 @@ public final class RemovedActors {
                 .filter(each -> declarations
                         .actorsNamed(each, Evolution.relatedTypes(recorded, each))
                         .isEmpty())
-                .map(each -> new Removed(
-                        each,
-                        UnnoticedChangeRule.recordedDefaults(recorded, each)
-                                .map(line -> Integer.parseInt(line.type()))
-                                .orElse(moduleDefaults)))
+                .map(each -> "[" + Code.REMOVED + "] the durable actor " + each
+                        + " no longer exists, so its stored states and pending deliveries would be stranded. Restore"
+                        + " the class, or delete its lines from casty.schema once no journal has them")
                 .toList();
     }
 }

@@ -121,7 +121,7 @@ public record UnnoticedChangeRule(Evolution evolution) {
     }
 
     /** Returns the line with an actor's newest version of the defaults. Version 1 has no line. */
-    static Optional<Fact> recordedDefaults(Schema recorded, String actor) {
+    private static Optional<Fact> recordedDefaults(Schema recorded, String actor) {
         return recorded.parts(defaultsSubject(actor), Verb.VERSION).stream()
                 .max(Comparator.comparingInt(each -> Integer.parseInt(each.type())));
     }
