@@ -50,6 +50,7 @@ public final class InboundMessages {
 
     private final NodeAddress self;
     private final LocalActorLookup actors;
+    private final MessageTables tables;
     private final Addresses addresses;
     private final OutboundReplies replies;
     private final ReplyOrder order;
@@ -59,10 +60,16 @@ public final class InboundMessages {
 
     @SuppressWarnings("this-escape") // the overflow queue makes no calls before a message arrives
     public InboundMessages(
-            NodeAddress self, LocalActorLookup actors, Addresses addresses, OutboundReplies replies, ReplyOrder order) {
+            NodeAddress self,
+            LocalActorLookup actors,
+            MessageTables tables,
+            Addresses addresses,
+            OutboundReplies replies,
+            ReplyOrder order) {
         this.order = order;
         this.self = self;
         this.actors = actors;
+        this.tables = tables;
         this.addresses = addresses;
         this.replies = replies;
         overflow = new OverflowQueue(replies.loop(), this::deliver);
@@ -96,7 +103,7 @@ public final class InboundMessages {
     boolean deliver(InboundMessage inbound) {
         if (inbound.messageId() == WAIT_FOR_EVENTS && inbound.isAsk()) {
             var watches = replies.local().eventWatches();
-            return handOver(inbound, watches, MessageTable.of(StreamProtocol.REQUESTS), element -> {
+            return handOver(inbound, watches, tables.of(StreamProtocol.REQUESTS), element -> {
                 watches.deliver(element);
                 return true;
             });
@@ -112,7 +119,7 @@ public final class InboundMessages {
         }
         var path = actors.exportedPath(inbound.to());
         if (path != null) {
-            return handOver(inbound, path, MessageTable.of(path.actorType()), element -> {
+            return handOver(inbound, path, tables.of(path.actorType()), element -> {
                 path.deliver(element);
                 return true;
             });
@@ -154,7 +161,7 @@ public final class InboundMessages {
 
     private boolean forward(InboundMessage inbound, Forwarder target) {
         int bytes = inbound.payload().readableBytes();
-        return handOver(inbound, target, MessageTable.of(target.type()), element -> {
+        return handOver(inbound, target, tables.of(target.type()), element -> {
             target.forwardInbound(inbound.from(), element, bytes);
             return true;
         });
@@ -220,7 +227,7 @@ public final class InboundMessages {
         return handOver(
                 inbound,
                 cell,
-                MessageTable.of(cell.actorType()),
+                tables.of(cell.actorType()),
                 element -> cell.deliverOrWait(element, () -> overflow.onCapacity(inbound.to())));
     }
 

@@ -16,7 +16,12 @@ import io.netty.buffer.ByteBuf;
 
 /** Deserializes replies and failures from other nodes and completes the local asks. Event loop only. */
 public record InboundReplies(
-        PendingAsks pending, ExportTable exports, Addresses addresses, HostedSystem events, AskFailures failures) {
+        PendingAsks pending,
+        ExportTable exports,
+        MessageTables tables,
+        Addresses addresses,
+        HostedSystem events,
+        AskFailures failures) {
     public void reply(PeerLink from, ByteBuf payload) {
         long number = readVarint(payload);
         from.types().readSignature(payload);
@@ -64,7 +69,7 @@ public record InboundReplies(
                     new SystemEvent.DeadLetter("/asker", "a reply from another node", "the asker has stopped waiting"));
             return;
         }
-        var table = MessageTable.of(asker.protocol());
+        var table = tables.of(asker.protocol());
         int known = table.numberOf(message);
         try {
             if (message == 0) {

@@ -17,7 +17,7 @@ import java.util.Objects;
  * Publishes dead letters for one-way messages that were in flight when their node was declared dead. Asks fail through
  * {@link PendingAsks} instead.
  */
-public record LostMessages(Addresses addresses, HostedSystem events) {
+public record LostMessages(MessageTables tables, Addresses addresses, HostedSystem events) {
     public void lost(PeerLink link, ByteBuf item) {
         int kind = readByte(item);
         if (kind == ItemKind.TELL || kind == ItemKind.KEYED_TELL) {
@@ -38,7 +38,7 @@ public record LostMessages(Addresses addresses, HostedSystem events) {
     }
 
     private Object message(long id, ByteBuf payload) {
-        var codec = MessageTable.codec(id);
+        var codec = tables.codec(id);
         if (codec == null) {
             return "a message";
         }

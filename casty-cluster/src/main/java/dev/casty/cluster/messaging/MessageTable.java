@@ -1,29 +1,20 @@
 package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.link.SentType;
-import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.runtime.actor.delivery.CallSignal;
-import dev.casty.runtime.durable.effects.stream.StreamProtocol;
 import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.runtime.storage.StableHash;
-import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Protocol;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** Maps the message classes of a protocol to their codecs and wire ids, which are hashes of their stable names. */
 public final class MessageTable {
-    private static final Map<MessageCodecs, MessageTable> KNOWN = new ConcurrentHashMap<>();
-    private static final Map<Long, Codec<Object>> CODECS = new ConcurrentHashMap<>();
-
     /** Every table has these messages of the runtime after the protocol's own. */
     private static final List<RuntimeMessage> RUNTIME = List.of(
             new RuntimeMessage(
@@ -42,7 +33,7 @@ public final class MessageTable {
     private final List<SentCodec> sent = new ArrayList<>();
     private final List<SentCodec> replies = new ArrayList<>();
 
-    private MessageTable(Protocol protocol, String owner) {
+    MessageTable(Protocol protocol, String owner) {
         messages = protocol.messages();
         codecs = protocol.codecs();
         ids = new long[messages.size() + RUNTIME.size()];
@@ -53,7 +44,6 @@ public final class MessageTable {
             // Actors may answer one message with different types. The hashed string is part of the wire protocol.
             long reply = StableHash.of(owner + " answers " + name);
             replies.add(new SentCodec(new SentType(reply, codecs.replySignature(number)), codecs.reply(number)));
-            CODECS.put(ids[number], codecs.message(number));
         }
         for (var each : RUNTIME) {
             var own = each.codecs();
@@ -62,31 +52,6 @@ public final class MessageTable {
             sent.add(new SentCodec(new SentType(id, own.signature(0)), own.message(0)));
             replies.add(new SentCodec(new SentType(~id, own.replySignature(0)), own.reply(0)));
         }
-    }
-
-    public static MessageTable of(ActorType<?, ?> type) {
-        if (type.standsFor().events() != null) {
-            return KNOWN.computeIfAbsent(
-                    type.codecs(), any -> new MessageTable(StreamProtocol.addTo(type.protocol()), type.stableName()));
-        }
-        return of(type.protocol(), type.stableName());
-    }
-
-    /** Returns the table of a protocol without replies. */
-    public static MessageTable of(Protocol protocol) {
-        return of(protocol, "");
-    }
-
-    private static MessageTable of(Protocol protocol, String owner) {
-        var known = KNOWN.get(protocol.codecs());
-        return known == null
-                ? KNOWN.computeIfAbsent(protocol.codecs(), any -> new MessageTable(protocol, owner))
-                : known;
-    }
-
-    /** Returns the codec for an id from any table, or null if it is unknown. */
-    static @Nullable Codec<Object> codec(long id) {
-        return CODECS.get(id);
     }
 
     /** Returns the message's index in the protocol, or -1. */

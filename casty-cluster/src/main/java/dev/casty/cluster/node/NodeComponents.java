@@ -18,6 +18,7 @@ import dev.casty.cluster.messaging.InboundReplies;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.LostMessages;
 import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.messaging.MessageTables;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.messaging.PendingAsks;
@@ -151,7 +152,8 @@ final class NodeComponents {
         detours = new Relays(transport, view);
         links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
         versions = new MixedVersions(view, links.negotiation(), self, mode.sharesJournal(), local::wallMillis);
-        lost = new LostMessages(refs, local);
+        var tables = new MessageTables();
+        lost = new LostMessages(tables, refs, local);
         var replies = new OutboundReplies(loop, refs, limits, local, failures);
 
         // Routing to actors.
@@ -161,6 +163,7 @@ final class NodeComponents {
                 local,
                 loop,
                 links,
+                tables,
                 refs,
                 limits,
                 new OutboundMessages(pending, refs, limits, order, local),
@@ -221,8 +224,8 @@ final class NodeComponents {
         deadlocks = new DistributedDeadlockDetector(context, actors);
         items = new ItemDispatcher(
                 actors,
-                new InboundMessages(self.address(), actors, refs, replies, order),
-                new InboundReplies(pending, exports, refs, local, failures),
+                new InboundMessages(self.address(), actors, tables, refs, replies, order),
+                new InboundReplies(pending, exports, tables, refs, local, failures),
                 barriers,
                 watches,
                 deadlocks,

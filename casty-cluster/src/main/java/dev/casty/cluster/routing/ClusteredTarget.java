@@ -6,7 +6,6 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.Addressing;
-import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -95,7 +94,7 @@ public abstract sealed class ClusteredTarget implements Target, ActorEndpoint, W
 
     /** Sends a message or an ask to another node. Returns false if that node has been declared dead. */
     final boolean sendMessage(PeerLink link, Addressing addressing, Object element) {
-        var table = MessageTable.of(type);
+        var table = context.tables().of(type);
         return element instanceof PendingAsk ask
                 ? context.outbound().ask(link, addressing, address(), table, ask)
                 : context.outbound().tell(link, addressing, address(), table, element);

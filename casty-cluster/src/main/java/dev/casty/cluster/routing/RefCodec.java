@@ -8,7 +8,6 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.messaging.ExportTable;
-import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.RemoteAsker;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
@@ -139,7 +138,7 @@ public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier
                         context.links().to(peer),
                         new ActorAddress.Exported(number),
                         path,
-                        MessageTable.of(type),
+                        context.tables().of(type),
                         type.standsFor().durable());
     }
 
@@ -264,7 +263,11 @@ public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier
         var peer = unpackPeer(in);
         long number = in.unpackLong();
         if (!peer.equals(self)) {
-            return new RemoteAsker(context.replies(), context.links().to(peer), number, MessageTable.of(protocol));
+            return new RemoteAsker(
+                    context.replies(),
+                    context.links().to(peer),
+                    number,
+                    context.tables().of(protocol));
         }
         var asker = exports.asker(number);
         return asker == null ? context.local().deadLetterReplyTo() : asker.ask();

@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
+import dev.casty.cluster.messaging.MessageTables;
 import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.messaging.RemoteBarriers;
@@ -19,6 +20,7 @@ import dev.casty.spi.Addresses;
  * @param local the local actor system
  * @param loop the node's event loop
  * @param links the links to other processes
+ * @param tables the codecs and wire ids of messages
  * @param addresses the codec of refs in messages
  * @param limits the maximum sizes of messages
  * @param outbound sends messages and asks
@@ -37,6 +39,7 @@ public record TargetContext(
         HostedSystem local,
         Loop loop,
         PeerLinks links,
+        MessageTables tables,
         Addresses addresses,
         MessageLimits limits,
         OutboundMessages outbound,

@@ -21,6 +21,7 @@ final class TestTargets {
                 loop,
                 node.links(),
                 null,
+                null,
                 new MessageLimits(1000),
                 null,
                 null,
