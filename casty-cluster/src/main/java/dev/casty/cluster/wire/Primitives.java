@@ -62,7 +62,7 @@ public final class Primitives {
         if (length > in.readableBytes()) {
             throw new MalformedException("expected a string of " + length + " bytes, found " + in.readableBytes());
         }
-        return in.readString(length, StandardCharsets.UTF_8);
+        return in.readCharSequence(length, StandardCharsets.UTF_8).toString();
     }
 
     public static long readLong(ByteBuf in) {

@@ -31,7 +31,7 @@ public final class HandshakeFields {
         if (in.readableBytes() < length) {
             throw new MalformedHandshakeException("expected a string of " + length + " bytes");
         }
-        return in.readString(length, StandardCharsets.UTF_8);
+        return in.readCharSequence(length, StandardCharsets.UTF_8).toString();
     }
 
     /** Reads a string for logging, replacing unprintable characters to prevent log injection. */

@@ -13,9 +13,8 @@ import dev.casty.cluster.transport.tls.TransportSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -46,7 +46,7 @@ public final class NettyTransport implements Transport {
     private static final int BLOCKING_THREADS = 4;
 
     private final TransportSettings settings;
-    private final MultiThreadIoEventLoopGroup threads;
+    private final EventLoopGroup threads;
     private final EventLoop eventLoop;
     private final NettyLoop loop;
     private final ExecutorService blockingTasks;
@@ -61,7 +61,7 @@ public final class NettyTransport implements Transport {
     private NettyTransport(TransportSettings settings, @Nullable Tls tls) {
         this.settings = settings;
         this.tls = tls;
-        threads = new MultiThreadIoEventLoopGroup(1, this::newThread, newHandler());
+        threads = newEventLoopGroup();
         eventLoop = threads.next();
         loop = new NettyLoop(eventLoop);
         blockingTasks = BlockingTasks.of("casty-io-errand", BLOCKING_THREADS);
@@ -78,9 +78,12 @@ public final class NettyTransport implements Transport {
         address = advertised.port() == 0 ? new NodeAddress(advertised.host(), port) : advertised;
     }
 
-    private IoHandlerFactory newHandler() {
+    @SuppressWarnings("deprecation") // Netty 4.1, which Quarkus and Spring Boot 3 select, lacks the replacement
+    private EventLoopGroup newEventLoopGroup() {
         int cores = Runtime.getRuntime().availableProcessors();
-        return NioIoHandler.newFactory(
+        return new NioEventLoopGroup(
+                1,
+                (ThreadFactory) this::newThread,
                 SelectorProvider.provider(),
                 () -> new BusyPolling(counters::bytes, counters::messages, System::nanoTime, cores));
     }
@@ -98,8 +101,10 @@ public final class NettyTransport implements Transport {
      * @throws UncheckedIOException if the port can't be bound
      * @throws IllegalArgumentException if the address is not a loopback address and neither TLS nor
      *     {@link TransportSettings.Builder#insecure} was chosen, or if the TLS files are unusable
+     * @throws IllegalStateException if Netty is too old
      */
     public static NettyTransport bind(TransportSettings settings) {
+        NettyVersion.requireSupported();
         return switch (settings.security()) {
             case TransportSecurity.LoopbackOnly none -> {
                 ConnectionAcceptor.requireLoopback(settings);
