@@ -285,16 +285,13 @@ class InjectionTest {
     }
 
     @Test
-    void aotHintsCoverInjectedConstructorsAndTheDashboard() throws NoSuchMethodException {
+    void aotHintsCoverInjectedConstructors() throws NoSuchMethodException {
         var hints = new RuntimeHints();
 
         new CastyRuntimeHints().registerHints(hints, getClass().getClassLoader());
 
         assertThat(hints)
                 .matches(RuntimeHintsPredicates.reflection()
-                        .onConstructorInvocation(Till.class.getDeclaredConstructor(String.class, Till.Bank.class)))
-                .matches(RuntimeHintsPredicates.resource().forResource("dev/casty/dashboard/page/app.js"))
-                .matches(RuntimeHintsPredicates.resource()
-                        .forResource("META-INF/resources/webjars/preact/10.28.0/dist/preact.module.js"));
+                        .onConstructorInvocation(Till.class.getDeclaredConstructor(String.class, Till.Bank.class)));
     }
 }

@@ -140,7 +140,10 @@ record ProjectionRegistry(DatabaseConnection connection) {
         }
     }
 
-    /** Looks on a projection's class path, because another projection may start later or run in another process. */
+    /**
+     * Looks on a projection's class path, because another projection may start later or run in another process. A native
+     * image has no class files, which at worst causes a needless warning about a lookalike.
+     */
     private static boolean hasClass(Projector projection, String className) {
         return projection.projectionClass().getResource("/" + className.replace('.', '/') + ".class") != null;
     }

@@ -34,10 +34,17 @@ final class TransactionScopedSql {
 
     private TransactionScopedSql() {}
 
-    /** Returns a description of the first match, such as {@code "shop.Revenue uses SET LOCAL"}. */
+    /**
+     * Returns a description of the first match, such as {@code "shop.Revenue uses SET LOCAL"}. A projection without a
+     * readable class file, as in a native image, counts as a match, because its SQL is unknown.
+     */
     static Optional<String> findIn(Class<?> projection) {
         var own = projection.getName().replace('.', '/');
-        var called = read(projection, own).flatMap(ClassFile::calledMethods).map(ClassFile.MethodRef::owner);
+        var file = read(projection, own).findAny();
+        if (file.isEmpty()) {
+            return Optional.of("the SQL of " + projection.getName() + " can't be checked without its class file");
+        }
+        var called = file.get().calledMethods().map(ClassFile.MethodRef::owner);
         return Stream.concat(Stream.of(own), called)
                 .distinct()
                 .filter(name -> organization(name).equals(organization(own)))

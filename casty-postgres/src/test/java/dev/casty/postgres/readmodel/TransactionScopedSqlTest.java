@@ -27,6 +27,14 @@ class TransactionScopedSqlTest {
         assertThat(TransactionScopedSql.findIn(Stamping.class)).contains(Stamping.class.getName() + " uses now");
     }
 
+    @Test
+    void aClassWithoutAFileMayHaveAnySql() {
+        Runnable withoutFile = () -> {};
+
+        assertThat(TransactionScopedSql.findIn(withoutFile.getClass()))
+                .hasValueSatisfying(reason -> assertThat(reason).endsWith("can't be checked without its class file"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

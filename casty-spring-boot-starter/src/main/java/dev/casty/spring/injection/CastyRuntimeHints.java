@@ -10,22 +10,15 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.beans.factory.annotation.Qualifier;
 
-/** AOT hints for the constructors that Spring autowires, and for the resources that Casty reads. */
+/**
+ * AOT hints for the constructors that Spring autowires. Resources need none, because each of Casty's jars lists its own
+ * under {@code META-INF/native-image}.
+ */
 public final class CastyRuntimeHints implements RuntimeHintsRegistrar {
     private static final Logger LOG = LoggerFactory.getLogger(CastyRuntimeHints.class);
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-        hints.resources()
-                .registerPattern("META-INF/casty/*/*")
-                .registerPattern("db/casty-postgres/*")
-                .registerPattern("db/casty-tables/*")
-                .registerPattern("db/casty-upgrade/*")
-                .registerPattern("db/casty-outbox/*")
-                .registerPattern("db/casty-events/*")
-                .registerPattern("db/casty-views/*")
-                .registerPattern("dev/casty/dashboard/page/*")
-                .registerPattern("META-INF/resources/webjars/preact/*/dist/preact.module.js");
         hints.proxies().registerJdkProxy(Qualifier.class);
         for (var type : ActorIndex.types(loader, CastyRuntimeHints::warn)) {
             type.injectedConstructors().forEach(each -> register(hints, each));

@@ -7,22 +7,29 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemAlreadyExistsException;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads actor types from the class path listings that the annotation processor generates. Each actor has a resource
@@ -56,7 +63,7 @@ final class ActorListings {
                 .forEach(accesses::add);
     }
 
-    /** Returns all types that can be enumerated. A jar without directory entries or a native image may have more. */
+    /** Returns all types that can be enumerated. A jar without directory entries may have more. */
     List<ActorType<?, ?>> all() {
         return loadFolder(FOLDER);
     }
@@ -122,9 +129,31 @@ final class ActorListings {
                     return listed(file, Objects.requireNonNullElse(jar.getEntryName(), name));
                 }
             }
-            return folder.getProtocol().equals("file") ? listed(Path.of(folder.toURI())) : Stream.of();
+            return listed(pathOf(folder.toURI()));
         } catch (IOException | URISyntaxException unreadable) {
             return Stream.of(); // a later lookup by name tries again, and reports the problem
+        } catch (ProviderNotFoundException | IllegalArgumentException unsupported) {
+            LoggerFactory.getLogger(ActorListings.class)
+                    .warn(
+                            "The actors in {} can't be listed: {}. They are still found by name, but startup neither"
+                                    + " checks them nor creates their views and event log. Deploy them in a plain jar"
+                                    + " or folder",
+                            folder,
+                            unsupported.toString());
+            return Stream.of();
+        }
+    }
+
+    /** A native image has its resources in a file system that must be opened first. Others share it, so it stays open. */
+    private static Path pathOf(URI folder) throws IOException {
+        try {
+            return Path.of(folder);
+        } catch (FileSystemNotFoundException notOpen) {
+            try {
+                return FileSystems.newFileSystem(folder, Map.of()).provider().getPath(folder);
+            } catch (FileSystemAlreadyExistsException openedMeanwhile) {
+                return Path.of(folder);
+            }
         }
     }
 

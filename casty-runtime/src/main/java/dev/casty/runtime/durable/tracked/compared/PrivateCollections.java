@@ -18,17 +18,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows, for each durable class, which fields get collections that nothing else can reach. Only those may be wrapped,
- * because a change through any other reference would bypass the wrapper's log. Thread-safe.
+ * because a change through any other reference would bypass the wrapper's log. Without class files, as in a native
+ * image, no collection counts as private. Thread-safe.
  */
 public final class PrivateCollections {
 
-    /** Without class files, the processor's check of the constructor is all there is, and it lets the field be wrapped. */
     private static final ClassValue<IntPredicate> FROM_CONSTRUCTOR =
-            verdicts(EscapeAnalysis::isPrivateAfterConstructor, true);
+            verdicts(EscapeAnalysis::isPrivateAfterConstructor);
 
-    private static final ClassValue<IntPredicate> FROM_HANDLER = verdicts(EscapeAnalysis::isPrivateAfterHandler, false);
+    private static final ClassValue<IntPredicate> FROM_HANDLER = verdicts(EscapeAnalysis::isPrivateAfterHandler);
 
-    private static final ClassValue<IntPredicate> SHARED_FOR_LIFE = verdicts(EscapeAnalysis::isSharedForLife, false);
+    private static final ClassValue<IntPredicate> SHARED_FOR_LIFE = verdicts(EscapeAnalysis::isSharedForLife);
 
     /** By the name of the message's class, which unlike the class itself doesn't keep a class loader alive. */
     private static final ClassValue<Map<String, IntPredicate>> FROM_MESSAGE = new ClassValue<>() {
@@ -59,25 +59,21 @@ public final class PrivateCollections {
     private static IntPredicate fromMessage(Class<?> stateType, Class<?> message) {
         BiPredicate<EscapeAnalysis, String> isPrivate =
                 (analysis, field) -> analysis.isPrivateAfterHandlerOf(message, field);
-        return FROM_MESSAGE
-                .get(stateType)
-                .computeIfAbsent(message.getName(), any -> verdict(stateType, isPrivate, false));
+        return FROM_MESSAGE.get(stateType).computeIfAbsent(message.getName(), any -> verdict(stateType, isPrivate));
     }
 
-    private static ClassValue<IntPredicate> verdicts(
-            BiPredicate<EscapeAnalysis, String> isPrivate, boolean withoutClassFiles) {
+    private static ClassValue<IntPredicate> verdicts(BiPredicate<EscapeAnalysis, String> isPrivate) {
         return new ClassValue<>() {
             @Override
             protected IntPredicate computeValue(Class<?> stateType) {
-                return verdict(stateType, isPrivate, withoutClassFiles);
+                return verdict(stateType, isPrivate);
             }
         };
     }
 
-    private static IntPredicate verdict(
-            Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate, boolean withoutClassFiles) {
+    private static IntPredicate verdict(Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate) {
         try {
-            return analyze(stateType, isPrivate).orElse(any -> withoutClassFiles);
+            return analyze(stateType, isPrivate).orElse(any -> false);
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(PrivateCollections.class)
                     .debug("The code behind {} can't be analyzed, so its collections are compared", stateType, e);
