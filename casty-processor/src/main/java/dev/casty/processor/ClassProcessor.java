@@ -27,10 +27,8 @@ import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.ActorValidator;
-import dev.casty.processor.validate.KeyPrefixCheck;
 import dev.casty.processor.validate.KotlinWarnings;
 import dev.casty.processor.validate.LimitValidator;
-import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.ReservedMethodCheck;
 import dev.casty.processor.validate.SagaValidator;
@@ -62,8 +60,7 @@ final class ClassProcessor {
     private final UnionValidator unionValidator = new UnionValidator();
     private final ProjectionValidator projectionValidator = new ProjectionValidator();
     private final LimitValidator limitValidator = new LimitValidator();
-    private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
-    private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
+    private final CollisionChecks collisions;
     private final SchemaGate schemaGate;
     private final SharedCodecs sharedCodecs = new SharedCodecs();
     private final ImplicitDefaults implicitDefaults = new ImplicitDefaults();
@@ -77,6 +74,7 @@ final class ClassProcessor {
         this.environment = environment;
         this.reporter = reporter;
         tool = BuildTool.of(environment);
+        collisions = new CollisionChecks(environment);
         schemaGate = new SchemaGate(environment, moduleDefaults);
     }
 
@@ -123,8 +121,7 @@ final class ClassProcessor {
         }
         return Stream.of(
                         actorValidator.validate(actor),
-                        nameCollisions.add(actor),
-                        keyPrefixes.add(actor),
+                        collisions.add(actor, compilation),
                         limitValidator.validate(actor))
                 .flatMap(List::stream)
                 .toList();

@@ -39,6 +39,9 @@ public final class IncrementalBuild {
 
     /** Reacts to the classes that a round compiles, whether or not they are annotated. */
     public void beginRound(Collection<TypeElement> roots, Compilation compilation) throws IOException {
+        if (filer instanceof RewritingFiler rewriting) {
+            rewriting.beginRound(compilation);
+        }
         if (revisions != null) {
             revisions.update(roots, compilation);
         }

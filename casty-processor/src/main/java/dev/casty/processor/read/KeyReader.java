@@ -23,12 +23,16 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 
 /** Reads the name prefix and the idle timeout from an actor's {@code @Keyed} annotation. */
-final class KeyReader {
+public final class KeyReader {
 
     static final ClassName KEYED = KnownTypes.annotation("Keyed");
     private static final String DEFAULT_IDLE = "10m";
 
     private KeyReader() {}
+
+    public static Optional<String> prefixOf(TypeElement actor) {
+        return Annotations.find(actor, KEYED).flatMap(each -> Annotations.text(each, "value"));
+    }
 
     /** The compiler itself reports a missing value, or one of the wrong type. */
     static KeyModel read(Compilation compilation, TypeReader types, TypeElement actor) {

@@ -10,12 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Detects keyed classes of one compilation whose actors could have the same name. That is also the case if one prefix
+ * Detects keyed classes of one module whose actors could have the same name. That is also the case if one prefix
  * continues another after a hyphen: {@code cart-item-7} could be the cart {@code item-7}.
  */
 public final class KeyPrefixCheck {
 
     private final Map<ClassName, String> prefixes = new TreeMap<>();
+
+    /** Registers an actor of the module that this compilation doesn't include. */
+    public void addUnchanged(ClassName actor, String prefix) {
+        prefixes.put(actor, prefix);
+    }
 
     /** Registers an actor and returns its collision with an earlier one. Adding the same actor again is harmless. */
     public List<Violation> add(ActorModel actor) {

@@ -23,6 +23,11 @@ public final class NameCollisionCheck {
 
     private record Named(ClassName type, String stableName) {}
 
+    /** Registers an actor of the module that this compilation doesn't include, without its messages. */
+    public void addUnchanged(ClassName actor, String stableName) {
+        actors.putIfAbsent(stableName, new Named(actor, stableName));
+    }
+
     /** Registers an actor and returns its collisions with earlier ones. Adding the same actor again is harmless. */
     public List<Violation> add(ActorModel actor) {
         if (!actor.resolved() || actor.mayShareNames()) {

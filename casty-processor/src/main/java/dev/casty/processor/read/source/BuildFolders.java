@@ -93,7 +93,7 @@ public final class BuildFolders {
     }
 
     /** Returns the entries of a folder, sorted, or none if it can't be listed. */
-    static Stream<Path> children(Path folder) {
+    public static Stream<Path> children(Path folder) {
         try (var entries = Files.list(folder)) {
             return entries.sorted().toList().stream();
         } catch (IOException missing) {

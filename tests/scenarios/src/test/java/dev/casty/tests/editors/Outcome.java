@@ -17,11 +17,15 @@ import java.util.regex.Pattern;
 record Outcome(List<String> errors, Path generated, Path classes) {
     private static final Pattern FROM_CASTY = Pattern.compile("\\[CASTY-\\d+].*|cannot write a generated file.*");
 
+    /** Which of two colliding actors gets the error depends on the order of their files. */
+    private static final String COLLISION = "[CASTY-0704]";
+
     /** Returns the first line of each error that Casty has reported. */
     Set<String> castyErrors() {
         return errors.stream()
                 .flatMap(each -> FROM_CASTY.matcher(each).results().limit(1))
                 .map(each -> each.group().strip())
+                .map(each -> each.startsWith(COLLISION) ? COLLISION : each)
                 .collect(toCollection(TreeSet::new));
     }
 }

@@ -192,7 +192,7 @@ record Changes(Application app) {
     // ---- refactorings
 
     private Optional<String> rename() {
-        return app.any(Declared.class).map(each -> {
+        return app.any(Declared.class, each -> !app.isUntracked(each)).map(each -> {
             var before = each.name;
             each.name = app.newName(before.replaceAll("\\d", ""));
             return "rename " + before + " to " + each;

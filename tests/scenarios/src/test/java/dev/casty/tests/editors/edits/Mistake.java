@@ -6,11 +6,12 @@ import java.util.Optional;
 record Mistake(String description, Runnable correction) {
 
     static Optional<Mistake> makeAny(Application app) {
-        return switch (app.random.nextInt(5)) {
+        return switch (app.random.nextInt(6)) {
             case 0 -> handlers(app, 0);
             case 1 -> handlers(app, 2);
             case 2 -> component(app, "Object opaque");
             case 3 -> component(app, "Strin halfTyped");
+            case 4 -> copiedPrefix(app);
             default -> keyPrefix(app);
         };
     }
@@ -27,6 +28,20 @@ record Mistake(String description, Runnable correction) {
             value.mistake = component;
             return new Mistake("add " + component + " to " + value, () -> value.mistake = "");
         });
+    }
+
+    /** The correction changes either of the two actors. */
+    private static Optional<Mistake> copiedPrefix(Application app) {
+        return app.any(ActorClass.class)
+                .flatMap(original -> app.any(ActorClass.class, each -> each != original)
+                        .map(copy -> {
+                            var unused = copy.keyPrefix;
+                            copy.keyPrefix = original.keyPrefix;
+                            var corrected = app.random.nextBoolean() ? copy : original;
+                            return new Mistake(
+                                    "copy the key prefix of " + original + " to " + copy,
+                                    () -> corrected.keyPrefix = unused);
+                        }));
     }
 
     private static Optional<Mistake> keyPrefix(Application app) {
