@@ -25,6 +25,7 @@ import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import dev.casty.spi.Target;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Currency;
 import java.util.Deque;
@@ -450,7 +451,10 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
 
         private static final Codec<Shop.Gift> SHOP_GIFT = new Shop_GiftCodec();
 
-        private static final Codec<Shop.Mood> SHOP_MOOD = Codecs.enumeration(Shop.Mood.class, Shop.Mood.values(), "FINE", "GREY");
+        private static final Codec<Shop.Mood> SHOP_MOOD = Codecs.enumeration(Shop.Mood.class, Shop.Mood.values(),
+                Arrays.stream(Shop.Mood.values())
+                .map(each -> switch (each.name()) { case "DULL" -> "GREY"; default -> each.name(); })
+                .toArray(String[]::new));
 
         private static final Codec<Locale> LOCALE = Codecs.checked(new Codes.LocaleCodec());
 

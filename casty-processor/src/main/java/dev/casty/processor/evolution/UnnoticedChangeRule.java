@@ -3,6 +3,7 @@ package dev.casty.processor.evolution;
 import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ViewModel;
+import dev.casty.processor.model.type.TypeShape.Constant;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
@@ -66,7 +67,10 @@ public record UnnoticedChangeRule(Evolution evolution) {
     }
 
     private static Object kind(ViewModel.Column column) {
-        return column.constants() == null ? column.type().box() : column.constants();
+        var constants = column.constants();
+        return constants == null
+                ? column.type().box()
+                : constants.stream().map(Constant::stableName).toList();
     }
 
     private List<Fact> recorded(Fact line) {

@@ -11,7 +11,7 @@ import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.casty.processor.generate.output.CodeLists;
+import dev.casty.processor.generate.output.EnumNames;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
@@ -124,12 +124,12 @@ final class ViewWriter {
                         column.type().box(),
                         column.isIndexed())
                 : CodeBlock.of(
-                        "$T.ofEnum($S, $T.values(), $L$L)",
+                        "$T.ofEnum($S, $T.values(), $L,$W$L)",
                         COLUMN,
                         column.stableName(),
                         column.type(),
                         column.isIndexed(),
-                        CodeLists.moreStrings(constants, each -> each));
+                        EnumNames.of(CodeBlock.of("$T", column.type()), constants));
     }
 
     // static Query view(ActorSystem system) { return new Query(system); }

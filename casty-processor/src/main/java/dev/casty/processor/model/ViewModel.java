@@ -5,6 +5,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.TypeShape.Constant;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +36,14 @@ public record ViewModel(
      * A component of the row.
      *
      * @param accessor the name of the method that returns it
-     * @param constants the stable names of its constants if it is an enum, and otherwise null
+     * @param constants its constants if it is an enum, and otherwise null
      */
     public record Column(
             String name,
             String stableName,
             String accessor,
             TypeName type,
-            @Nullable List<String> constants,
+            @Nullable List<Constant> constants,
             boolean isIndexed,
             boolean isSensitive,
             Origin origin) {

@@ -4,7 +4,6 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
-import dev.casty.processor.model.type.TypeShape.Constant;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -78,7 +77,6 @@ record ViewReader(Compilation compilation, TypeReader types, MethodReader method
                     types.read(field.asType(), field).name(),
                     type.filter(each -> each.getKind() == ElementKind.ENUM)
                             .map(TypeTableReader::constants)
-                            .map(all -> all.stream().map(Constant::stableName).toList())
                             .orElse(null),
                     Annotations.has(field, INDEXED),
                     Stream.concat(Stream.of(field, row), type.stream())

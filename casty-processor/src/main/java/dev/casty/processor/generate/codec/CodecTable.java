@@ -8,8 +8,8 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.casty.processor.generate.output.CodeLists;
 import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.EnumNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.declaration.TypeNames;
@@ -144,11 +144,11 @@ public final class CodecTable {
     }
 
     // Codecs.enumeration(Color.class, Color.values())
-    // Codecs.enumeration(Color.class, Color.values(), "RED", "GREEN")
+    // Codecs.enumeration(Color.class, Color.values(), Arrays.stream(Color.values())...)
     private static CodeBlock enumeration(ClassName type, List<Constant> constants) {
         var names = constants.stream().allMatch(each -> each.name().equals(each.stableName()))
                 ? CodeBlock.of("")
-                : CodeLists.moreStrings(constants, Constant::stableName);
+                : CodeBlock.of(",$W$L", EnumNames.of(unshadowed(type), constants));
         return CodeBlock.of(
                 "$T.enumeration($T.class, $L.values()$L)", RuntimeTypes.CODECS, type, unshadowed(type), names);
     }

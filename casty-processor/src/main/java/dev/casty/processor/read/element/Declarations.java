@@ -5,6 +5,7 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Declaration.Kind;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,10 +81,18 @@ public final class Declarations {
                 : visibility(type);
     }
 
-    /** Returns the non-static fields that a class itself declares. */
+    /**
+     * Returns the non-static fields that a class itself declares. Those of a record are in the order of its components,
+     * although ECJ lists them by name.
+     */
     public static Stream<VariableElement> instanceFields(TypeElement type) {
+        var components = type.getRecordComponents().stream()
+                .map(each -> each.getSimpleName().toString())
+                .toList();
         return ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
-                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+                .sorted(Comparator.comparingInt(
+                        each -> components.indexOf(each.getSimpleName().toString())));
     }
 
     /** Returns the parameters of all constructors of a class. */

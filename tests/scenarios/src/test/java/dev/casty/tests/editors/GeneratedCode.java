@@ -23,9 +23,12 @@ import java.util.regex.Pattern;
 record GeneratedCode(Map<String, List<String>> files) {
     private static final Pattern SHARED_CODEC = Pattern.compile("\\w+_Codec\\b");
 
-    /** A string, a name from the generated application, or a member that is called on one of its objects. */
-    private static final Pattern WORD =
-            Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|\\b[A-Z]?[a-z]+\\d+(?:Ref)?\\b|\\b(?:actor|receiver)\\.\\w+");
+    private static final String STRING = "\"(?:\\\\.|[^\"\\\\])*+\"";
+
+    /** Strings and arguments with their order, the names in the generated application, and the members of its actors. */
+    private static final Pattern WORD = Pattern.compile(STRING + "(?:(?:, | -> )" + STRING + ")*"
+            + "|(?<=\\d)\\([^()]*part[^()]*\\)|\\{row\\..*}"
+            + "|\\b[A-Z]?[a-z]+\\d+(?:Ref)?\\b|\\b(?:actor|receiver)\\.\\w+");
 
     /** Only a build that can compile some files alone has these. */
     private static final Pattern FOR_THE_BUILD = Pattern.compile(".*(\\$\\$\\w+|Pending|_Reference|_Codec)\\.java");

@@ -48,6 +48,10 @@ final class ActorClass extends Declared {
                 .filter(each -> fields.get(each).exists())
                 .forEach(each -> members.add(fields.get(each).in(file) + " field" + each + ";"));
         members.add("public " + name + "(String key) {}");
+        if (isDurable && isClosed) {
+            members.add("public record Row(long partOwed, long partInvoiced) {}");
+            members.add("@View Row row() { return new Row(1, 2); }");
+        }
         for (var message : accepted()) {
             IntStream.range(0, message.handlerCount)
                     .forEach(copy -> members.add(handler(message, message.handler + "Again".repeat(copy), file)));

@@ -129,7 +129,8 @@ record Changes(Application app) {
             case 1 -> app.anyFor(value, ActorClass.class);
             default -> app.anyFor(value, ValueClass.class);
         };
-        value.components.add(new Component(app.newName("part"), type.orElse(null), app.random.nextInt(4) == 0));
+        // At the front, because Eclipse sorts some members by name.
+        value.components.addFirst(new Component(app.newName("part"), type.orElse(null), app.random.nextInt(4) == 0));
     }
 
     private Optional<String> changeMessage() {

@@ -47,7 +47,9 @@ class ValueClass extends Declared {
     String source(SourceText file) {
         var members = methods.stream().map(each -> "int " + each + "() { return 1; }");
         if (isEnum) {
-            var constants = components.stream().map(each -> ", " + each.name()).collect(joining("", "NONE", ";"));
+            var constants = components.stream()
+                    .map(each -> "@StableName(\"old-%1$s\") %1$s, ".formatted(each.name()))
+                    .collect(joining("", "", "NONE;"));
             return SourceText.block("public enum " + name, Stream.concat(Stream.of(constants), members));
         }
         var header = Stream.concat(
