@@ -97,6 +97,24 @@ class PartialCompilationTest {
     }
 
     @Test
+    void anExceptionWithoutParameterNamesKeepsTheOrderOfItsArguments() {
+        new Sources(temp.resolve("src")).add("com/shop/errors/OverLimit.java", """
+            package com.shop.errors;
+            @SuppressWarnings("serial")
+            public final class OverLimit extends RuntimeException {
+                public final String limit;
+                public final String reason;
+                public OverLimit(String reason) { this(reason, ""); }
+                public OverLimit(String reason, String limit) { this.reason = reason; this.limit = limit; }
+            }
+            """);
+        compile(all(), new CastyProcessor());
+
+        assertThat(generated(compile(List.of(wallet), new CastyProcessor()), DISPATCH))
+                .contains("new OverLimit(parts.reason(), parts.limit())");
+    }
+
+    @Test
     void inGradleTheGeneratedCodeDependsOnTheClassesThatWereRead() {
         var compiled = compile(all(), new InGradle());
 

@@ -82,6 +82,13 @@ final class EclipseRevisions {
     /** Without an originating element, the file keeps the one that it has. */
     private void write(InputsClass inputs, Element... origins) throws IOException {
         known().put(inputs.name(), inputs);
+        writeSource(inputs, origins);
+        if (inputs.name().packageName().isEmpty()) {
+            writeSource(inputs.companion(), origins);
+        }
+    }
+
+    private void writeSource(InputsClass inputs, Element... origins) throws IOException {
         try (var out =
                 filer.createSourceFile(inputs.name().canonicalName(), origins).openWriter()) {
             out.write(inputs.source());

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,17 @@ public final class IncrementalBuild {
     /** Present only in Eclipse's builder. */
     private final @Nullable EclipseRevisions revisions;
 
+    private Predicate<Element> isSource = any -> true;
+
     public IncrementalBuild(ProcessingEnvironment environment) {
         tool = BuildTool.of(environment);
-        filer = tool == BuildTool.ECLIPSE ? new RewritingFiler(environment.getFiler()) : environment.getFiler();
+        filer = switch (tool) {
+            // A class file is no origin in Eclipse. Without any, a generated file keeps the one that it has.
+            case ECLIPSE ->
+                new HandwrittenOrigins(new RewritingFiler(environment.getFiler()), each -> isSource.test(each));
+            case GRADLE -> new HandwrittenOrigins(environment.getFiler(), any -> true);
+            case ECJ, OTHER -> environment.getFiler();
+        };
         revisions = tool == BuildTool.ECLIPSE ? new EclipseRevisions(filer, new BuildFolders(filer)) : null;
     }
 
@@ -39,9 +49,7 @@ public final class IncrementalBuild {
 
     /** Reacts to the classes that a round compiles, whether or not they are annotated. */
     public void beginRound(Collection<TypeElement> roots, Compilation compilation) throws IOException {
-        if (filer instanceof RewritingFiler rewriting) {
-            rewriting.beginRound(compilation);
-        }
+        isSource = compilation::isSource;
         if (revisions != null) {
             revisions.update(roots, compilation);
         }

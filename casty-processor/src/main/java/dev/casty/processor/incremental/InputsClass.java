@@ -51,6 +51,15 @@ record InputsClass(ClassName name, int revision, boolean isComplete, List<Input>
         return new InputsClass(name, revision + 1, false, inputs, List.of());
     }
 
+    /**
+     * Returns a second class with this revision, for an owner in the unnamed package. Eclipse compiles a file again only if it
+     * uses the first name of a changed class, which for the unnamed package is not cut. Every owner uses {@code dev}.
+     */
+    InputsClass companion() {
+        return new InputsClass(
+                ClassName.get("dev.casty.generated", name.simpleName()), revision, true, List.of(), List.of());
+    }
+
     /** Reads everything but the references. */
     static InputsClass parse(ClassName name, String source) {
         var revision = REVISION.matcher(source);

@@ -1,5 +1,10 @@
 package dev.casty.processor.read.element;
 
+import dev.casty.processor.read.source.ClassSource;
+import dev.casty.processor.read.source.SourceMember;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
@@ -16,8 +21,33 @@ public final class ParameterNames {
                 .anyMatch(each -> areMissing(compilation, each));
     }
 
+    /**
+     * Returns the names that a full build sees for the parameters of one of this module's constructors. Returns empty for
+     * another module's, and if the class file lacks them and the source doesn't settle it.
+     */
+    public static Optional<List<String>> inThisModule(Compilation compilation, ExecutableElement constructor) {
+        var files = compilation.names().sourceFiles();
+        if (!compilation.isSource(constructor) && files.textOf(constructor).isEmpty()) {
+            return Optional.empty();
+        } else if (!areMissing(compilation, constructor)) {
+            return Optional.of(constructor.getParameters().stream()
+                    .map(each -> each.getSimpleName().toString())
+                    .toList());
+        }
+        var owner = (TypeElement) Objects.requireNonNull(constructor.getEnclosingElement(), "owner");
+        // Both compilers keep the constructors in the order of the source.
+        int position = ElementFilter.constructorsIn(owner.getEnclosedElements()).indexOf(constructor);
+        return new ClassSource(files, List.of(owner), List.of())
+                .constructors().stream()
+                        .skip(position)
+                        .findFirst()
+                        .map(SourceMember::parameters)
+                        .filter(each ->
+                                each.size() == constructor.getParameters().size());
+    }
+
     /** A program may itself use those names, for example because an editor has copied them. */
-    public static boolean areMissing(Compilation compilation, ExecutableElement executable) {
+    private static boolean areMissing(Compilation compilation, ExecutableElement executable) {
         var files = compilation.names().sourceFiles();
         var parameters = executable.getParameters();
         return !parameters.isEmpty()

@@ -82,9 +82,13 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
             var remaining = new ArrayList<>(fields);
             var arguments = new ArrayList<Argument>();
             var used = new ArrayList<Element>();
+            var names = ParameterNames.inThisModule(compilation, constructor);
             for (var parameter : constructor.getParameters()) {
                 var type = type(parameter.asType());
-                var field = field(remaining, parameter, type);
+                var name = names.map(
+                                each -> each.get(constructor.getParameters().indexOf(parameter)))
+                        .orElse(parameter.getSimpleName().toString());
+                var field = field(remaining, name, names.isPresent(), type);
                 if (field.isPresent()) {
                     remaining.remove(field.get());
                     var source = source(field.get(), type);
@@ -119,29 +123,17 @@ record ExceptionParts(ExecutableElement constructor, List<Argument> arguments, L
         }
 
         /**
-         * Finds the field with the parameter's name and type. Class files may lack parameter names, in which case the
-         * next field of that type is used.
+         * Finds the field with a parameter's name and type. The class file of another module may lack parameter names, so
+         * the next field of that type is used if none has the name.
          */
         private Optional<VariableElement> field(
-                List<VariableElement> remaining, VariableElement parameter, TypeName type) {
+                List<VariableElement> remaining, String name, boolean isNameCertain, TypeName type) {
             var named = remaining.stream()
-                    .filter(each -> each.getSimpleName().equals(parameter.getSimpleName()))
+                    .filter(each -> each.getSimpleName().contentEquals(name))
                     .findFirst();
-            return (named.isPresent() || hasReliableName(parameter) ? named.stream() : remaining.stream())
+            return (named.isPresent() || isNameCertain ? named.stream() : remaining.stream())
                     .filter(each -> type(each.asType()).equals(type))
                     .findFirst();
-        }
-
-        /** A class of this module must match as it does in a full build, which compiles it from source. */
-        private boolean hasReliableName(VariableElement parameter) {
-            return parameter.getEnclosingElement() instanceof ExecutableElement constructor
-                    && (compilation.isSource(parameter)
-                            || !compilation
-                                    .names()
-                                    .sourceFiles()
-                                    .textOf(parameter)
-                                    .isEmpty())
-                    && !ParameterNames.areMissing(compilation, constructor);
         }
 
         /** Returns the accessor or field through which code in the actor's package can read the value. */

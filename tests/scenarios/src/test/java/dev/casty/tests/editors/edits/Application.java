@@ -16,12 +16,12 @@ final class Application {
     boolean isBuilt;
 
     private final List<Declared> classes = new ArrayList<>();
-    private final boolean hasLibrary;
+    private final Layout layout;
     private int names;
 
-    Application(SplittableRandom random, boolean hasLibrary) {
+    Application(SplittableRandom random, Layout layout) {
         this.random = random;
-        this.hasLibrary = hasLibrary;
+        this.layout = layout;
     }
 
     String newName(String prefix) {
@@ -60,7 +60,7 @@ final class Application {
      * actor's module names. The manual tells users to declare such an exception.
      */
     boolean isUntracked(Declared type) {
-        return isBuilt && hasLibrary && type instanceof ExceptionClass && type.place.isInLibrary();
+        return isBuilt && type instanceof ExceptionClass && layout.isInLibrary(type.place);
     }
 
     /** Returns the source texts by their paths in the workspace. */
@@ -68,10 +68,7 @@ final class Application {
         var files = new TreeMap<String, String>();
         for (var each : classes) {
             if (each.exists() && each.isTopLevel()) {
-                var module = hasLibrary && each.place.isInLibrary() ? Developer.LIBRARY : Developer.APPLICATION;
-                var folder =
-                        module + "/src/main/java/" + each.place.packageName().replace('.', '/');
-                files.put(folder + "/" + each.name + ".java", SourceText.of(each));
+                files.put(layout.pathOf(each), SourceText.of(each, layout));
             }
         }
         return files;

@@ -93,6 +93,7 @@ record Changes(Application app) {
         var saga = new SagaClass(app.newName("Flow"), app.anyPlace(), app.newName("key"));
         saga.steps.add(app.newName("step"));
         saga.argument = app.anyFor(saga, ValueClass.class).orElse(null);
+        saga.rule = app.anyFor(saga, RuleClass.class).orElse(null);
         return added(saga);
     }
 

@@ -12,10 +12,7 @@ import java.util.TreeSet;
 
 /** Works on a generated application, and saves often: also between the files of one change, and in the middle of a file. */
 public final class Developer {
-    static final String LIBRARY = "library";
-    static final String APPLICATION = "application";
-
-    private final boolean hasLibrary;
+    private final Layout layout;
     private final SplittableRandom random;
     private final Application app;
     private final Changes changes;
@@ -24,11 +21,10 @@ public final class Developer {
     /** The files after the last of the planned saves. */
     private final Map<String, String> files;
 
-    /** An odd seed has two modules. */
     public Developer(long seed) {
-        hasLibrary = seed % 2 != 0;
+        layout = Layout.of(seed);
         random = new SplittableRandom(seed).split();
-        app = new Application(random.split(), hasLibrary);
+        app = new Application(random.split(), layout);
         changes = new Changes(app);
         changes.begin();
         files = app.files();
@@ -37,7 +33,7 @@ public final class Developer {
 
     /** Returns the modules, each of which depends on those before it. */
     public List<String> modules() {
-        return hasLibrary ? List.of(LIBRARY, APPLICATION) : List.of(APPLICATION);
+        return layout.modules();
     }
 
     /** The first call returns a whole application, which is correct. */

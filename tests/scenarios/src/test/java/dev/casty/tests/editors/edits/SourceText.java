@@ -8,17 +8,19 @@ import java.util.stream.Stream;
 
 /** Collects the imports of one source file while its class is written. */
 final class SourceText {
-    private final Place place;
+    private final Layout layout;
+    private final String packageName;
     private final Set<String> imports = new TreeSet<>(Set.of("dev.casty.annotation.*"));
 
-    private SourceText(Place place) {
-        this.place = place;
+    private SourceText(Layout layout, Place place) {
+        this.layout = layout;
+        packageName = layout.packageOf(place);
     }
 
-    static String of(Declared type) {
-        var file = new SourceText(type.place);
+    static String of(Declared type, Layout layout) {
+        var file = new SourceText(layout, type.place);
         var body = type.source(file);
-        return "package " + type.place.packageName() + ";\n\n"
+        return (file.packageName.isEmpty() ? "" : "package " + file.packageName + ";\n\n")
                 + file.imports.stream().map(each -> "import " + each + ";\n").collect(joining()) + "\n" + body;
     }
 
@@ -28,8 +30,8 @@ final class SourceText {
 
     /** Imports a top-level class if necessary, and returns its simple name. */
     String use(Place home, String name) {
-        if (home != place) {
-            imports.add(home.packageName() + "." + name);
+        if (!layout.packageOf(home).equals(packageName)) {
+            imports.add(layout.packageOf(home) + "." + name);
         }
         return name;
     }
