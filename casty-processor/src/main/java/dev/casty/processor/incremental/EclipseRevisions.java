@@ -1,7 +1,10 @@
 package dev.casty.processor.incremental;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.source.BuildFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.annotation.processing.Filer;
 import javax.lang.model.element.Element;
@@ -24,6 +28,10 @@ final class EclipseRevisions {
     /** Two classes with errors could otherwise keep asking for each other's compilation. */
     private static final int MAX_RETRIES = 2;
 
+    private static final List<String> OWNER_ANNOTATIONS = List.of("Actor", "Saga", "Union", "Projection");
+    private static final Pattern OWNER_ANNOTATION =
+            Pattern.compile("[@.](" + String.join("|", OWNER_ANNOTATIONS) + ")\\b");
+
     private final Filer filer;
     private final BuildFolders folders;
 
@@ -34,6 +42,7 @@ final class EclipseRevisions {
     private final Set<ClassName> requested = new HashSet<>();
 
     private final Map<ClassName, Integer> retries = new HashMap<>();
+    private final Set<String> searchedPackages = new HashSet<>();
 
     EclipseRevisions(Filer filer, BuildFolders folders) {
         this.filer = filer;
@@ -53,9 +62,34 @@ final class EclipseRevisions {
             }
         }
         for (var each : roots) {
+            var packageName = ClassName.get(each).packageName();
+            if (Compilation.isGenerated(each) && searchedPackages.add(packageName)) {
+                adoptClassesIn(packageName, compilation);
+            }
             if (isSharedCodec(each)) {
                 // The actors that use it get errors, and are generated again with their own codecs.
                 filer.createSourceFile(each.getQualifiedName()).openWriter().close();
+            }
+        }
+    }
+
+    /** After {@code mvn clean compile}, the generated code is Maven's, and the classes with its inputs are gone. */
+    private void adoptClassesIn(String packageName, Compilation compilation) throws IOException {
+        var locator = compilation.names().sourceFiles().locator();
+        var owners = locator.classesInFilesWith(OWNER_ANNOTATION, packageName)
+                .flatMap(each ->
+                        compilation.find(ClassName.get(packageName, each).canonicalName()).stream())
+                .filter(each -> !compilation.isSource(each) && !Compilation.isGenerated(each))
+                .filter(each -> locator.outputFileOf(ClassName.get(each)).isPresent())
+                .flatMap(Declarations::withNested)
+                .filter(each ->
+                        OWNER_ANNOTATIONS.stream().anyMatch(name -> Annotations.has(each, KnownTypes.annotation(name))))
+                .toList();
+        for (var each : owners) {
+            var name = InputsClass.nameFor(each);
+            if (!known().containsKey(name)) {
+                requested.add(name);
+                write(new InputsClass(name, 0, false, List.of(), List.of()));
             }
         }
     }

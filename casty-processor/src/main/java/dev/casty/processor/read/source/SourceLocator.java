@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
@@ -123,13 +124,7 @@ public final class SourceLocator {
 
     /** A class that isn't public may be declared in any file of its package. */
     private Optional<Source> onDisk(ClassName type) {
-        if (likelySourceRoots == null) {
-            likelySourceRoots = folders.likelySourceRoots();
-        }
-        var packages = Stream.concat(knownSourceRoots.stream(), likelySourceRoots.stream())
-                .distinct()
-                .map(each -> each.resolve(type.packageName().replace('.', '/')))
-                .toList();
+        var packages = foldersOf(type.packageName());
         return Stream.concat(
                         packages.stream().map(each -> each.resolve(type.simpleName() + ".java")),
                         packages.stream().flatMap(BuildFolders::children))
@@ -139,12 +134,36 @@ public final class SourceLocator {
                 .findFirst();
     }
 
+    /** Returns the simple names of the top-level classes in those source files of a package whose text has a match. */
+    public Stream<String> classesInFilesWith(Pattern wanted, String packageName) {
+        return foldersOf(packageName).stream()
+                .flatMap(BuildFolders::children)
+                .filter(each -> each.toString().endsWith(".java"))
+                .flatMap(each -> read(each).stream())
+                .filter(each -> wanted.matcher(each.text()).find())
+                .flatMap(each -> classesIn(each.text()));
+    }
+
+    private List<Path> foldersOf(String packageName) {
+        if (likelySourceRoots == null) {
+            likelySourceRoots = folders.likelySourceRoots();
+        }
+        return Stream.concat(knownSourceRoots.stream(), likelySourceRoots.stream())
+                .distinct()
+                .map(each -> each.resolve(packageName.replace('.', '/')))
+                .toList();
+    }
+
     private static boolean declares(CharSequence text, ClassName type) {
         return text.toString().contains(type.simpleName())
                 && SourceHeader.of(text).packageName().equals(type.packageName())
-                && SourceMember.ofClass(Tokens.of(text), List.of()).stream()
-                        .anyMatch(each -> each.kind() == SourceMember.Kind.TYPE
-                                && each.name().equals(type.simpleName()));
+                && classesIn(text).anyMatch(type.simpleName()::equals);
+    }
+
+    private static Stream<String> classesIn(CharSequence text) {
+        return SourceMember.ofClass(Tokens.of(text), List.of()).stream()
+                .filter(each -> each.kind() == SourceMember.Kind.TYPE)
+                .map(SourceMember::name);
     }
 
     private static Optional<Source> read(Path file) {
