@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Registers its lists in a static map while it is constructed, and adds to them only through that map. */
 @Actor
@@ -24,17 +25,18 @@ final class Inbox {
 
     List<Letter> letters = new ArrayList<>();
 
-    /** The generated code can't assign another collection to a field of this type. */
-    ArrayList<Letter> drafts = new ArrayList<>();
+    /** A field of this type has no wrapper. */
+    ArrayList<Letter> copies = new ArrayList<>();
 
     Inbox(String owner) {
         REGISTRY.put("letters", letters);
-        REGISTRY.put("drafts", drafts);
+        REGISTRY.put("copies", copies);
     }
 
     @On
     void receive(Receive order, InboxContext ctx) {
         REGISTRY.get("letters").add(new Letter(order.text(), List.of("unread".repeat(100))));
+        REGISTRY.get("copies").add(new Letter(order.text(), List.of()));
         if (order.isRefused()) {
             ctx.refuse(new IllegalStateException("refused"));
         }
@@ -42,6 +44,8 @@ final class Inbox {
 
     @On
     List<String> read(Read query) {
-        return letters.stream().map(Letter::text).toList();
+        return Stream.concat(letters.stream(), copies.stream())
+                .map(Letter::text)
+                .toList();
     }
 }
