@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedEditsTest {
     private static final int SAVES = Integer.getInteger("casty.saves", Depth.isBeforeRelease() ? 50 : 20);
 
+    private static final int MAX_EXTRA_SAVES = 50;
+
     @TempDir
     Path scratch;
 
@@ -50,6 +52,10 @@ class GeneratedEditsTest {
             try (var gradle = new GradleBuild(session.workspace, scratch.resolve("gradle"))) {
                 session.check("the first build", gradle);
                 session.edit(SAVES / 2, gradle);
+                // Some seeds spend all of those saves in one unfinished change.
+                for (int more = 0; more < MAX_EXTRA_SAVES && gradle.incrementalCompilations == 0; more++) {
+                    session.edit(1, gradle);
+                }
 
                 assertThat(gradle.incrementalCompilations).isPositive();
             }
