@@ -34,6 +34,26 @@ public @interface Actor {
     Class<?>[] value() default {};
 
     /**
+     * Whether callers invoke the actor by method. Each plain {@link On} method of the class is then an
+     * <i>operation</i>, and the ref has a method with the same name and arguments:
+     *
+     * <pre>{@code
+     * cart.add("tea", 2);          // waits for the handler, even if it is void
+     * cart.send().add("tea", 2);   // one-way
+     * cart.askAsync().total();     // returns a CompletableFuture
+     * }</pre>
+     *
+     * <p>An operation travels as a generated record, such as {@code CartOp.Add}, which timers, reminders, calls and
+     * fakes take like any other message. The names of the method and of its parameters are therefore stored; see
+     * {@link StableName}. Each nested {@code Behavior} must repeat every operation, or have a fallback with
+     * {@code @On(CartOp.class)}.
+     *
+     * <p>To handle a message class in such an actor, name it in the annotation, as in {@code @On(Paid.class)}. Inherited
+     * handlers keep their meaning.
+     */
+    boolean methods() default false;
+
+    /**
      * The exceptions with which the actor's handlers refuse a message. Each must be unchecked and serializable, and
      * stands for its subclasses too.
      *
@@ -53,9 +73,9 @@ public @interface Actor {
      * {@code ctx.refuse} keeps a durable handler's changes, and a failing delivery is given up. A version never changes
      * its meaning.
      *
-     * <p>If omitted, the compiler option {@code -Acasty.defaults} selects the version. Without either, it is 1, and the
-     * compiler and the log report that for a durable actor. Wherever the documentation names a value of that option,
-     * this element has the same effect.
+     * <p>If omitted, the compiler option {@code -Acasty.defaults} selects the version. Without either, it is 3 for
+     * an actor with {@link #methods}, and 1 for any other, which the compiler and the log report for a durable actor.
+     * Wherever the documentation names a value of that option, this element has the same effect.
      */
     int defaults() default 0;
 }

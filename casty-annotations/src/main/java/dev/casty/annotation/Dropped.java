@@ -20,12 +20,12 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Dropped {
     /**
-     * The stored names of the fields or components that the annotated actor, behavior or record no longer has. An actor
-     * can also name a component of a record that it uses, such as {@code "Line.note"}, or the stable name of a removed
-     * actor whose state it doesn't take over.
+     * The stored names of the fields or components that the annotated actor, behavior or record no longer has, or of
+     * the former parameters of an {@linkplain Actor#methods operation}. An actor can also name a component of a record
+     * that it uses, such as {@code "Line.note"}, or the stable name of a removed actor whose state it doesn't take over.
      */
     String[] value();
 }

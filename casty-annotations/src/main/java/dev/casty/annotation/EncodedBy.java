@@ -12,9 +12,9 @@ import java.lang.annotation.Target;
  * accessible to generated code.
  *
  * <p>On the type {@code T} itself, the annotation applies wherever {@code T} is used. For a third-party type, put it
- * where the type is used: on a field or record component (where it also covers the {@code T} in {@code List<T>}), on
- * the enclosing record or actor, or on the package in {@code package-info.java}. The nearest annotation takes
- * precedence.
+ * where the type is used: on a field, a record component or a parameter of an {@linkplain Actor#methods operation}
+ * (where it also covers the {@code T} in {@code List<T>}), on the enclosing record or actor, or on the package in
+ * {@code package-info.java}. The nearest annotation takes precedence.
  *
  * <pre>{@code record Price(@EncodedBy(MoneyCodec.class) Money net, String vat) {}}</pre>
  *
@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.TYPE, ElementType.PACKAGE, ElementType.FIELD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.TYPE, ElementType.PACKAGE, ElementType.FIELD, ElementType.RECORD_COMPONENT, ElementType.PARAMETER})
 public @interface EncodedBy {
     /** The codec classes, at most one for each type. */
     Class<?>[] value();

@@ -13,6 +13,10 @@ import java.lang.annotation.Target;
  * generated context and a {@code ReplyTo<R>}, in any order. Each message goes to the most specific handler, so a
  * handler for a supertype receives the messages that have no handler of their own.
  *
+ * <p>In an actor with {@link Actor#methods methods = true}, the method is an operation unless it names a message in
+ * {@link #value}. It has no message parameter then, and all parameters but the context and a {@code ReplyTo} are its
+ * arguments.
+ *
  * <p>The method's signature determines how it replies to an ask:
  *
  * <ul>
@@ -32,4 +36,10 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
-public @interface On {}
+public @interface On {
+    /**
+     * The message that the method handles. Its parameter for the message is then optional, and must be of this class.
+     * The element is allowed in every actor, and required for a message class in one with {@code methods = true}.
+     */
+    Class<?> value() default void.class;
+}

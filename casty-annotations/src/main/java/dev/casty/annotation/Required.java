@@ -15,11 +15,13 @@ import java.lang.annotation.Target;
  * <p>The annotation is recorded with stored messages and events, so the same holds for those after a rollback, and an
  * actor whose state has such a value doesn't start. It may be removed once no earlier release can run.
  *
+ * <p>On a parameter of an {@linkplain Actor#methods operation}, it has the same effect.
+ *
  * <p>In Kotlin, a false or zero counts too if the constructor parameter has another default value.
  *
  * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.FIELD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.FIELD, ElementType.RECORD_COMPONENT, ElementType.PARAMETER})
 public @interface Required {}

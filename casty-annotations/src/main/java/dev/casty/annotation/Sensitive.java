@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Redacts a value wherever Casty displays actor state or messages: in the inspector, the dashboard, {@link Queryable}
- * state and the test kit's traces. Annotate a field of an actor, a record component, or a class to redact all of its
- * values.
+ * state and the test kit's traces. Annotate a field of an actor, a record component, a parameter of an
+ * {@linkplain Actor#methods operation}, or a class to redact all of its values.
  *
  * <pre>{@code
  * record Pay(String order, @Sensitive String cardNumber) {}
@@ -27,5 +27,5 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.TYPE, ElementType.FIELD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.TYPE, ElementType.FIELD, ElementType.RECORD_COMPONENT, ElementType.PARAMETER})
 public @interface Sensitive {}

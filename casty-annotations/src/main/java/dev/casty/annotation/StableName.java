@@ -18,6 +18,9 @@ import java.lang.annotation.Target;
  * codec is its binary name, such as {@code "demo.Cart$Add"}. For a behavior or a permitted subtype, it is the simple
  * name.
  *
+ * <p>It also applies to an {@linkplain Actor#methods operation} and its parameters. The default for an operation is the
+ * stable name of its actor, a dollar sign and the capitalized name of the method, such as {@code "demo.Cart$Add"}.
+ *
  * <p>When an actor is renamed and given its old name, the stored messages and events that are nested in it remain
  * readable. Cluster nodes identify a message or an event only by its own stable name, so for a rolling upgrade, give
  * each one its old binary name as well, and a {@link SubtypeName} if it is a permitted subtype.
@@ -26,7 +29,7 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
-@Target({ElementType.TYPE, ElementType.FIELD, ElementType.RECORD_COMPONENT, ElementType.METHOD})
+@Target({ElementType.TYPE, ElementType.FIELD, ElementType.RECORD_COMPONENT, ElementType.METHOD, ElementType.PARAMETER})
 public @interface StableName {
     /**
      * The stable name. It must not be empty or start with {@code @}, and must be unique within its record, enum, sealed

@@ -1,12 +1,14 @@
 package dev.casty.processor;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.ClassResult.OperationsFile;
 import dev.casty.processor.generate.DiagramWriter;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.generate.ProjectorWriter;
 import dev.casty.processor.generate.SagaDiagramWriter;
 import dev.casty.processor.generate.SagaWriter;
 import dev.casty.processor.generate.codec.SharedCodecs;
+import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Defaults;
@@ -19,6 +21,7 @@ import dev.casty.processor.read.SagaReader;
 import dev.casty.processor.read.UnionReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.LombokChanges;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.ParameterNames;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.handler.LimitReader;
@@ -39,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
@@ -94,8 +98,7 @@ final class ClassProcessor {
         var actor = ActorReader.read(compilation, type);
         if (!wasDeferred && LombokChanges.arePendingFor(type, compilation.elements())) {
             // Lombok may fix whatever looks wrong now, so report nothing yet.
-            return new ClassResult(
-                    actor.declaration(), false, List.of(), () -> Generator.generate(actor, false, sharedCodecs));
+            return resultOf(actor, false, List.of(), false);
         }
         var violations = violationsOf(type, actor, compilation);
         if (actor.resolved()) {
@@ -110,14 +113,32 @@ final class ClassProcessor {
         }
         // Schema violations don't affect code generation.
         var errors = isValid ? schemaGate.check(actor, compilation) : violations;
+        return resultOf(actor, actor.resolved(), errors, isValid);
+    }
+
+    private ClassResult resultOf(ActorModel actor, boolean isComplete, List<Violation> errors, boolean isValid) {
+        Supplier<List<GeneratedFile>> files = () -> Generator.generate(actor, isValid, sharedCodecs);
+        var operations = actor.operations();
+        // A class that only waits for Lombok keeps this file too, because ECJ would forget one that nothing has missed.
+        boolean isAwaited = operations.isResolved() && (isComplete || !actor.resolved());
         return new ClassResult(
-                actor.declaration(), actor.resolved(), errors, () -> Generator.generate(actor, isValid, sharedCodecs));
+                actor.declaration(),
+                isComplete,
+                errors,
+                files,
+                files,
+                Generator.operations(actor)
+                        .map(each -> new OperationsFile(operations.type().name(), each, isAwaited)));
     }
 
     /** Missing parameter names come alone, because they would cause misleading errors about fields. */
     private List<Violation> violationsOf(TypeElement type, ActorModel actor, Compilation compilation) {
         if (storesOrSends(actor, compilation) && ParameterNames.areMissingIn(compilation, type)) {
             return List.of(MissingParameterNames.in(actor.declaration()));
+        }
+        var unnamed = ParameterNames.missingInOperationsOf(compilation, type);
+        if (unnamed.isPresent()) {
+            return List.of(MissingParameterNames.inOperationsOf(actor.declaration(), ClassName.get(unnamed.get())));
         }
         return Stream.of(
                         actorValidator.validate(actor),
@@ -173,15 +194,20 @@ final class ClassProcessor {
                 saga.resolved(),
                 violations,
                 () -> isValid ? List.of(SagaWriter.write(saga)) : SagaWriter.placeholders(saga),
-                () -> SagaWriter.placeholders(saga));
+                () -> SagaWriter.placeholders(saga),
+                Optional.empty());
     }
 
-    /** Eclipse's builder deletes a generated file without processing the classes that need it again. */
+    /**
+     * Eclipse's builder deletes a generated file without processing the classes that need it again. The record of an
+     * operation is itself generated, so it can't be an origin.
+     */
     private Optional<Origin> originOfCodec(ClassName stored, ClassName codec, Compilation compilation) {
         return compilation
                 .find(stored.canonicalName())
                 .filter(each -> tool != BuildTool.ECLIPSE
                         && compilation.isSource(each)
+                        && Operations.actorOf(each).isEmpty()
                         && !compilation.isHandwritten(codec, each))
                 .map(Origin::of);
     }

@@ -28,6 +28,7 @@ final class RoundOutput {
     private final IncrementalBuild build;
     private final List<Runnable> postponed = new ArrayList<>();
     private boolean isPostponing;
+    private boolean wasPostponing;
 
     RoundOutput(ProcessingEnvironment environment, IncrementalBuild build) {
         this.environment = environment;
@@ -36,6 +37,7 @@ final class RoundOutput {
 
     /** Writes the files that the previous round has postponed. */
     void beginRound() {
+        wasPostponing = isPostponing;
         isPostponing = false;
         postponed.forEach(Runnable::run);
         postponed.clear();
@@ -51,6 +53,11 @@ final class RoundOutput {
             write(Generator.referenceTo(actor, saga), saga);
             isPostponing = true;
         }
+    }
+
+    /** Returns whether files of this round or the previous one reach the compiler a round late. */
+    boolean isDelayed() {
+        return isPostponing || wasPostponing;
     }
 
     void write(GeneratedFile file, Declaration owner) {

@@ -1,6 +1,7 @@
 package dev.casty.processor;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.ClassResult.OperationsFile;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
@@ -9,6 +10,7 @@ import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.MisplacedAnnotationReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.source.BuildFolders;
 import dev.casty.processor.read.source.InputLog.Extent;
@@ -17,6 +19,7 @@ import dev.casty.processor.read.source.SourceLocator;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.validate.PlacementValidator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,9 @@ import javax.lang.model.util.ElementFilter;
  * <p>A class that refers to an unresolved type is deferred by one round, because another processor may generate the
  * type. If none does, the compiler reports the error and the parts that don't depend on the type are still generated. A
  * class that Lombok is about to modify is deferred too.
+ *
+ * <p>The actor of a saga and the records of operations are types that this processor generates and then reads. A round
+ * that generates one may therefore defer a class again.
  */
 final class RoundProcessor {
     private final ProcessingEnvironment environment;
@@ -51,6 +57,12 @@ final class RoundProcessor {
 
     /** The classes that were read for each annotated one, by its name. */
     private final Map<String, Map<ClassName, Extent>> inputs = new HashMap<>();
+
+    /** The interfaces of operations that have been passed to the output. */
+    private final Set<ClassName> generatedOperations = new HashSet<>();
+
+    /** Those of them that have been written, and that the compiler sees from the following round on. */
+    private final Set<ClassName> writtenOperations = new HashSet<>();
 
     /** The names of the classes that were deferred to this round. */
     private Set<String> deferred = new LinkedHashSet<>();
@@ -84,6 +96,7 @@ final class RoundProcessor {
             sources.add(each.getQualifiedName().toString());
             files.locator().addRoot(each);
         }
+        names.markCurrent(writtenOperations);
         var annotated = annotatedClasses(round);
         var compilation =
                 new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources, defaults);
@@ -114,6 +127,10 @@ final class RoundProcessor {
         var unions = annotated(round, "dev.casty.annotation.Union");
         sagas.forEach(names::addActor);
         actors.forEach(names::addActor);
+        actors.stream()
+                .filter(each ->
+                        !Operations.in(environment.getElementUtils(), each).isEmpty())
+                .forEach(names::addOperations);
         unions.forEach(names::addUnion);
         return Stream.of(
                         deferred.stream().flatMap(this::find),
@@ -176,14 +193,18 @@ final class RoundProcessor {
                 .findFirst()
                 .ifPresent(each ->
                         output.beforeSaga(each.declaration(), Sagas.actorName(each.type()), !replaced.isEmpty()));
+        int known = generatedOperations.size();
+        results.forEach(
+                each -> each.operations().filter(OperationsFile::isComplete).ifPresent(file -> emit(file, each)));
+        boolean addsTypes = generatedOperations.size() > known || !sagas.isEmpty() || output.isDelayed();
         for (var each : results) {
-            if (each.complete() || isLast || before.contains(each.name())) {
+            if (each.complete() || isLast || before.contains(each.name()) && !addsTypes) {
                 emit(each, isLast, compilation);
             } else {
                 deferred.add(each.name());
             }
         }
-        if (deferred.size() == results.size()) {
+        if (deferred.size() == results.size() && !addsTypes) {
             results.stream()
                     .findFirst()
                     .ifPresent(each -> output.write(Generator.pending(each.declaration()), each.declaration()));
@@ -193,11 +214,19 @@ final class RoundProcessor {
     private void emit(ClassResult result, boolean isLast, Compilation compilation) {
         reporter.placeWith(placementFor(result.type(), compilation));
         reporter.print(result.violations());
+        result.operations().ifPresent(each -> emit(each, result));
         (isLast ? result.filesAfterError() : result.files())
                 .get()
                 .forEach(file -> output.write(file, result.declaration()));
         var read = inputs.getOrDefault(result.name(), Map.of());
         boolean isComplete = result.complete() && result.violations().isEmpty();
         output.write(result.type(), () -> build.dependOn(result.type(), read, isComplete, compilation));
+    }
+
+    private void emit(OperationsFile operations, ClassResult owner) {
+        if (generatedOperations.add(operations.name())) {
+            output.write(operations.file(), owner.declaration());
+            output.write(null, () -> writtenOperations.add(operations.name()));
+        }
     }
 }

@@ -97,7 +97,7 @@ final class SchemaGate {
         var violations =
                 check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
         if (actor.durability() instanceof Durable) {
-            reportMissingFile(actor.declaration(), actor.defaults(), compilation);
+            reportMissingFile(actor, compilation);
         }
         if (!described.contains(ActorFacts.subject(actor))) {
             // Only a note, because the messages may be newer than the migration, or the migration long finished.
@@ -107,19 +107,32 @@ final class SchemaGate {
         return violations;
     }
 
-    private void reportMissingFile(Declaration declaration, Defaults defaults, Compilation compilation) {
-        if (named.isEmpty()
-                && !isUpdating
-                && fileOfExternalSource(declaration, compilation).isEmpty()) {
-            ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler())
-                    .filter(each -> !each.isTest() && fileIn(each).isEmpty())
-                    .ifPresent(each -> addRemark(
-                            missingSeverity(defaults.version()),
-                            "[" + Code.UNUSABLE_SCHEMA
-                                    + "] changes that make stored states unreadable are not detected, because "
-                                    + each.path().resolve(FILE)
-                                    + " doesn't exist. Create it as an empty file, and compile once with -A" + UPDATE
-                                    + "=true"));
+    private void reportMissingFile(ActorModel actor, Compilation compilation) {
+        var declaration = actor.declaration();
+        if (named.isPresent()
+                || isUpdating
+                || fileOfExternalSource(declaration, compilation).isPresent()) {
+            return;
+        }
+        var module = ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler());
+        if (module.filter(each -> each.isTest() || fileIn(each).isPresent()).isPresent()) {
+            return;
+        }
+        var prefix = "[" + Code.UNUSABLE_SCHEMA + "] ";
+        var update = ", and compile once with -A" + UPDATE + "=true";
+        var cause =
+                module.map(each -> each.path().resolve(FILE) + " doesn't exist. Create it as an empty file" + update);
+        if (!actor.operations().operations().isEmpty()) {
+            // Nothing in the source shows that a parameter's name is stored, so every version of the defaults warns.
+            addRemark(
+                    Kind.WARNING,
+                    prefix + "renaming an operation or a parameter would silently lose its stored values, because "
+                            + cause.orElse("there is no " + FILE + ". Create it as an empty file in the module's folder"
+                                    + update));
+        } else {
+            cause.ifPresent(each -> addRemark(
+                    missingSeverity(actor.defaults().version()),
+                    prefix + "changes that make stored states unreadable are not detected, because " + each));
         }
     }
 
@@ -245,6 +258,10 @@ final class SchemaGate {
             return List.of();
         }
         var unnoticed = new UnnoticedChangeRule(evolution);
+        var converted = unnoticed.convertedDefaults();
+        if (converted.isPresent()) {
+            return List.of(converted.get());
+        }
         unnoticed.olderDefaults().ifPresent(this::warn);
         var findings = SchemaRules.check(evolution, named.isPresent());
         if (!findings.incompatibilities().isEmpty()) {

@@ -71,6 +71,8 @@ class GoodSourcesTest {
                 "shop/CartDispatch.java",
                 "du/ShopContext.java",
                 "du/ShopDispatch.java",
+                "m/WalletRef.java",
+                "m/WalletOp.java",
                 "u/Observers_OpenRef.java"
             })
     void generatedSourceMatchesItsGoldenFile(String path) throws IOException {

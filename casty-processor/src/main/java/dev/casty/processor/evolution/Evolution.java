@@ -3,6 +3,7 @@ package dev.casty.processor.evolution;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.StoredType;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.operation.Operation;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.Schema;
@@ -10,6 +11,7 @@ import dev.casty.processor.schema.SchemaType;
 import dev.casty.processor.schema.StateVersions;
 import dev.casty.processor.schema.Verb;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,6 +85,19 @@ public record Evolution(
     /** Returns the actor's name for use in messages. */
     String label() {
         return actor.label();
+    }
+
+    /** Returns the name of a type or a message for use in messages. That of an operation's record is the method's. */
+    String labelOf(String name) {
+        return operation(name).map(Operation::label).orElseGet(() -> SchemaType.labelOf(name));
+    }
+
+    /** Returns the actor's operation whose record has this class name or stable name. */
+    Optional<Operation> operation(String name) {
+        return actor.operations().operations().stream()
+                .filter(each -> each.record().reflectionName().equals(name)
+                        || Fact.escaped(each.stableName()).equals(name))
+                .findFirst();
     }
 
     Origin origin() {

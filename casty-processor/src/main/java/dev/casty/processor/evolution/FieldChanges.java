@@ -67,6 +67,9 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
         for (var each : added) {
             violation = violation.help(renameAdvice(each).stream().toList());
         }
+        if (evolution.operation(read).isPresent()) {
+            return Optional.of(violation.help("to discard the values, " + howToAcknowledge(DROPPED, names)));
+        }
         return Optional.of(violation.help(
                 migration.isEmpty()
                         ? "to convert stored state, add a @Migrate method to " + evolution.label() + ";"
@@ -186,7 +189,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
         return verb == Verb.KEEPS
                 ? onActor.contains(name)
                 : evolution.declarations().acknowledged(read, annotation).contains(name)
-                        || onActor.contains(label() + "." + name);
+                        || onActor.contains(className() + "." + name);
     }
 
     /** A type from a library can't be annotated, so the annotation goes on the actor. */
@@ -196,7 +199,9 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                 : "add "
                         + annotation(
                                 annotation,
-                                names.stream().map(each -> label() + "." + each).toList())
+                                names.stream()
+                                        .map(each -> className() + "." + each)
+                                        .toList())
                         + " to " + evolution.label();
     }
 
@@ -211,7 +216,12 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     private String label() {
         return verb == Verb.KEEPS
                 ? evolution.label()
-                : SchemaType.labelOf(SchemaType.parse(read).name());
+                : evolution.labelOf(SchemaType.parse(read).name());
+    }
+
+    /** Returns the name by which an annotation on the actor refers to the type. */
+    private String className() {
+        return SchemaType.labelOf(SchemaType.parse(read).name());
     }
 
     private static List<String> names(List<Fact> parts) {

@@ -89,7 +89,7 @@ record MessageRule(Evolution evolution, TypeComparison types) {
                 .orElseGet(evolution::origin);
     }
 
-    private static String label(Fact message) {
-        return SchemaType.labelOf(message.name());
+    private String label(Fact message) {
+        return evolution.labelOf(message.name());
     }
 }

@@ -5,7 +5,6 @@ import dev.casty.processor.model.type.SubtypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
-import dev.casty.processor.schema.SchemaType;
 import dev.casty.processor.schema.Verb;
 import java.util.List;
 
@@ -20,7 +19,7 @@ final class RemovalError {
     static Violation of(Evolution evolution, Fact removed, String type) {
         var added = evolution.added(removed.subject(), type, removed.verb());
         var origin = added.size() == 1 ? evolution.origin(added.get(0)) : evolution.origin(type);
-        var label = SchemaType.labelOf(type);
+        var label = evolution.labelOf(type);
         var fact = removed.name() + " was removed from " + label + ", but stored data may still contain it";
         var collision =
                 label + " is a set element or map key, so values that differ only in this component would collide";
@@ -38,7 +37,7 @@ final class RemovalError {
 
     static Violation of(
             Evolution evolution, Fact removed, List<Fact> added, Origin origin, String fact, String... reasons) {
-        return of(evolution, removed, renameAdvice(removed, added), origin, fact, reasons);
+        return of(evolution, removed, renameAdvice(evolution, removed, added), origin, fact, reasons);
     }
 
     static Violation of(
@@ -52,7 +51,7 @@ final class RemovalError {
                                 + evolution.file());
     }
 
-    private static String renameAdvice(Fact removed, List<Fact> added) {
+    private static String renameAdvice(Evolution evolution, Fact removed, List<Fact> added) {
         var qualified = added.stream()
                 .map(Fact::name)
                 .filter(each -> removed.verb() == Verb.PERMITS
@@ -63,7 +62,7 @@ final class RemovalError {
                     + removed.name() + "\");";
         }
         var target =
-                added.size() == 1 ? " to " + SchemaType.labelOf(added.getFirst().name()) : "";
+                added.size() == 1 ? " to " + evolution.labelOf(added.getFirst().name()) : "";
         return "if it was renamed" + target + ", add @StableName(\"" + removed.name() + "\") to it;";
     }
 }

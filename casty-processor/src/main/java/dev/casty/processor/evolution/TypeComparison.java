@@ -235,7 +235,7 @@ final class TypeComparison {
         for (var written : evolution.recorded().of(pair.written())) {
             for (var read : readers(pair, written)) {
                 if (!read.type().isEmpty()) {
-                    var what = written.name() + " of " + SchemaType.labelOf(pair.read());
+                    var what = written.name() + " of " + evolution.labelOf(pair.read());
                     compare(written, read.type(), what, evolution.origin(read), pair.use());
                     compareNulls(written, pair.read(), what, evolution.origin(read));
                 }

@@ -111,6 +111,28 @@ public record UnnoticedChangeRule(Evolution evolution) {
                                 "or, if you have lowered the version deliberately, delete the line"));
     }
 
+    /** Returns an error if {@code methods = true} would take a stored actor from version 1 of the defaults to another. */
+    public Optional<Violation> convertedDefaults() {
+        var stored = evolution.recorded().of(evolution.subject()).stream()
+                .filter(each -> each.verb() == Verb.KEEPS || each.verb() == Verb.SAVES)
+                .findFirst();
+        return stored.filter(any -> evolution.actor().defaults().source() == Defaults.Source.METHODS
+                        && recordedDefaults(evolution.recorded(), evolution.subject())
+                                .isEmpty())
+                .map(any -> Violation.of(
+                                Code.CONVERTED_DEFAULTS,
+                                evolution.origin(),
+                                evolution.label() + " ran with version 1 of the defaults; declare defaults = 1 or"
+                                        + " defaults = " + version())
+                        .because(
+                                "methods = true selects version " + version() + ", in which ctx.refuse rolls a handler"
+                                        + " back, and a failing delivery is never given up",
+                                evolution.file() + " lists its state, and no later version of the defaults")
+                        .help(
+                                "to keep its behavior, add defaults = 1 to @Actor;",
+                                "to change it, read docs/reference/upgrading.md, and add defaults = " + version()));
+    }
+
     /** The option has no effect on a class that declares its version. */
     private String waysToSelect(String version) {
         var declaration = "declare defaults = " + version + " in "

@@ -54,10 +54,10 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
 
     private Violation outOfDate(String subject, List<Fact> missing) {
         boolean isActor = subject.equals(evolution.subject());
-        var label = isActor ? evolution.label() : SchemaType.labelOf(subject);
+        var label = isActor ? evolution.label() : evolution.labelOf(subject);
         var parts = missing.stream()
                 .filter(each -> !each.isNothing())
-                .map(each -> each.name().isEmpty() ? each.type() : SchemaType.labelOf(each.name()))
+                .map(each -> each.name().isEmpty() ? each.type() : evolution.labelOf(each.name()))
                 .distinct()
                 .toList();
         var fact = parts.isEmpty()

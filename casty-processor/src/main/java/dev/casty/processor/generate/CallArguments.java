@@ -4,6 +4,7 @@ import static dev.casty.processor.generate.output.CodeLists.commaSeparated;
 
 import com.palantir.javapoet.CodeBlock;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 
@@ -12,6 +13,24 @@ record CallArguments(ActorModel actor) {
     // (Add) body, (CartContext) context, replyTo(context)
     CodeBlock of(Method method) {
         return commaSeparated(method.parameters(), this::argument);
+    }
+
+    // ((CartOp.Add) body).cents(), (CartContext) context
+    CodeBlock of(Handler handler) {
+        var operation = handler.operation();
+        if (operation == null) {
+            return of(handler.method());
+        }
+        // An override may name its parameters differently.
+        var components = operation.arguments().iterator();
+        return commaSeparated(
+                handler.method().parameters(),
+                each -> each.role() == Parameter.Role.ARGUMENT
+                        ? CodeBlock.of(
+                                "(($T) body).$N()",
+                                operation.record(),
+                                components.next().name())
+                        : argument(each));
     }
 
     private CodeBlock argument(Parameter parameter) {

@@ -5,6 +5,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.operation.OperationMethodsWriter;
 import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MemberEmitter;
@@ -23,6 +24,7 @@ final class ContextWriter {
             ContextWriter::addConstructor,
             ContextWriter::addMessages,
             ContextWriter::addBehaviors,
+            OperationMethodsWriter::addToContext,
             CallWriter::addCalls,
             EventWriter::addToContext);
 

@@ -54,6 +54,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
                 actor.context(),
                 actor.dispatch(),
                 protocol(),
+                actor.operations(),
                 isInstantiable() ? constructors() : List.of(),
                 behavior(actor.base()),
                 actor.behaviors().stream()
@@ -94,14 +95,24 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
                 actor.protocol().closed(),
                 actor.protocol().members(),
                 actor.protocol().messages().stream()
-                        .filter(ErrorRecovery::isAccessible)
+                        .filter(this::isAccessible)
                         .map(ErrorRecovery::message)
                         .toList(),
-                actor.protocol().supertypes());
+                actor.protocol().supertypes().stream()
+                        .filter(each -> isDeclared(each.name()))
+                        .toList());
     }
 
-    private static boolean isAccessible(Message message) {
-        return message.visibility() != Visibility.PRIVATE;
+    private boolean isAccessible(Message message) {
+        return message.visibility() != Visibility.PRIVATE && isDeclared(message.name());
+    }
+
+    /** The records of the operations are missing if the name of their interface is taken. */
+    private boolean isDeclared(ClassName type) {
+        var operations = actor.operations();
+        return operations.operations().isEmpty()
+                || operations.hasRecords()
+                || !type.topLevelClassName().equals(operations.type().name());
     }
 
     private static boolean isAccessible(Declaration declaration) {
@@ -122,6 +133,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
                         ReplySource.NONE,
                         message.visibility(),
                         Visibility.PUBLIC,
+                        message.operation(),
                         message.origin());
     }
 
@@ -160,6 +172,8 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
 
     private Choice choice(Case selected) {
         return switch (selected.choice()) {
+            // The arguments of an invalid operation may not match its record.
+            case Handled handled when handled.handler().isOperation() -> isValid ? handled : new Unhandled();
             case Handled handled when handled.handler().callable() -> handled;
             case ByEvent byEvent when isValid -> byEvent;
             default -> new Unhandled();

@@ -3,6 +3,7 @@ package dev.casty.processor.generate;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.codec.SharedCodecs;
+import dev.casty.processor.generate.operation.OperationRecordsWriter;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.Detection;
@@ -53,6 +54,13 @@ public final class Generator {
             files.addAll(ActorIndexWriter.write(compilable));
         }
         return files;
+    }
+
+    /** Returns the interface with the records of an actor's operations, which is independent of its other files. */
+    public static Optional<GeneratedFile> operations(ActorModel actor) {
+        return actor.operations().hasRecords() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE
+                ? Optional.of(OperationRecordsWriter.write(ErrorRecovery.of(actor, false)))
+                : Optional.empty();
     }
 
     /** Describes an actor's persisted fields and their change detection; empty if it is not durable. */

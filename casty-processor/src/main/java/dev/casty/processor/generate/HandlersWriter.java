@@ -20,6 +20,7 @@ import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Reply;
+import dev.casty.processor.model.declaration.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -164,8 +165,7 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     }
 
     private CodeBlock body(Handler handler, ReplyMatch fit) {
-        var call =
-                CodeBlock.of("receiver.$L($L)", handler.method().name(), new CallArguments(actor).of(handler.method()));
+        var call = CodeBlock.of("receiver.$L($L)", handler.method().name(), new CallArguments(actor).of(handler));
         return switch (handler.reply()) {
             case Reply.Acknowledgement reply ->
                 ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
@@ -183,7 +183,8 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     private boolean isUnchecked() {
         return cases().stream()
                 .flatMap(each -> each.handled().stream())
-                .anyMatch(each -> Erasure.isUnchecked(each.handler().messageType()));
+                .flatMap(each -> each.handler().method().parameters(Parameter.Role.MESSAGE).stream())
+                .anyMatch(each -> Erasure.isUnchecked(each.type()));
     }
 
     // @Override

@@ -41,12 +41,18 @@ final class KeyWriter {
     private final String system;
     private final String arguments;
 
+    /** The private method that formats a key, whose name must differ from those of the operations. */
+    private final String nameOf;
+
     private KeyWriter(ActorModel actor) {
         this.actor = actor;
         constructor = actor.constructors().getFirst();
         names = MemberNames.locals(constructor);
         system = names.newName("system");
         arguments = constructor.arguments().stream().map(Parameter::name).collect(Collectors.joining(", "));
+        var methods = new NameAllocator();
+        actor.operations().operations().forEach(each -> methods.newName(each.name()));
+        nameOf = methods.newName("nameOf");
     }
 
     // private final KeyType<CartRef> keyType =
@@ -126,7 +132,7 @@ final class KeyWriter {
                 .addJavadoc(
                         "Returns a ref to the actor with this key, which its next message activates. Does not block.\n")
                 .addJavadoc("\n@throws IllegalArgumentException if the key is empty, too long or not valid Unicode\n")
-                .addStatement("return $L.ref($L, nameOf($L))", descriptor(), system, arguments)
+                .addStatement("return $L.ref($L, $N($L))", descriptor(), system, nameOf, arguments)
                 .build();
     }
 
@@ -147,7 +153,7 @@ final class KeyWriter {
                 .addJavadoc(
                         "Returns a ref to the actor with this key if it has a stored state, without activating it.\n")
                 .addJavadoc("Blocks, and throws a {@code JournalException} if the storage is unavailable.\n")
-                .addStatement("return $L.find($L, nameOf($L))", descriptor(), system, arguments)
+                .addStatement("return $L.find($L, $N($L))", descriptor(), system, nameOf, arguments)
                 .build();
     }
 
@@ -169,7 +175,7 @@ final class KeyWriter {
     //     return CartDispatch.TYPE.key().name().text("id.value", id.value()).build();
     // }
     private MethodSpec nameOf() {
-        var method = withKey(MethodSpec.methodBuilder("nameOf"))
+        var method = withKey(MethodSpec.methodBuilder(nameOf))
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .returns(String.class);
         constructor.arguments().stream()

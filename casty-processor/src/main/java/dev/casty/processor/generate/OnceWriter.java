@@ -5,6 +5,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.operation.AskForms;
 import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability;
@@ -70,6 +71,7 @@ record OnceWriter(ActorModel actor, ClassName blockingName, ClassName onceName) 
                 .addMethod(constructor().addStatement("this.key = key").build());
         var ref = CodeBlock.of("$T.this", actor.refClass());
         asks().forEach(each -> type.addMethods(each.ask(each.generic(ref, "askFor"))));
+        operations(blockingName).addBlocking(type);
         return type.build();
     }
 
@@ -85,7 +87,14 @@ record OnceWriter(ActorModel actor, ClassName blockingName, ClassName onceName) 
                 .superclass(blockingName)
                 .addMethod(constructor().addStatement("super(key)").build());
         asks().forEach(each -> type.addMethods(each.askAsync(CodeBlock.of("askLater"))));
+        operations(onceName).addAsync(type);
         return type.build();
+    }
+
+    /** The key is qualified, because an argument may have its name. */
+    private AskForms operations(ClassName holder) {
+        var request = holder.simpleName() + ".this.key.with($L)";
+        return new AskForms(actor, storable(actor).toList(), holder, "Once", request);
     }
 
     private static MethodSpec.Builder constructor() {

@@ -6,6 +6,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.operation.OperationMethodsWriter;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
@@ -34,6 +35,7 @@ final class RefWriter {
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,
             RefWriter::addMessages,
+            OperationMethodsWriter::addToRef,
             OnceWriter::emit,
             TransactionWriter::emit,
             EventWriter::addToRef);
@@ -160,7 +162,7 @@ final class RefWriter {
     private static void addSendsOfSupertypes(ActorModel actor, TypeSpec.Builder ref) {
         var overridden = soleSealedType(actor);
         for (var each : actor.protocol().supertypes()) {
-            var send = send(actor.declaration(), each.type(), each.visibility(), "tell");
+            var send = send(actor.declaration(), each.type(), each.visibility(), tell(actor));
             if (overridden.equals(Optional.of(each))) {
                 send.addModifiers(Modifier.PUBLIC).addAnnotation(Override.class);
             }
@@ -170,12 +172,17 @@ final class RefWriter {
 
     private static void addMessages(ActorModel actor, TypeSpec.Builder ref) {
         for (var message : actor.protocol().messages()) {
-            var send = send(actor.declaration(), message.type(), message.visibility(), "tell");
+            var send = send(actor.declaration(), message.type(), message.visibility(), tell(actor));
             ref.addMethod(send.build());
             var asks = new AskWriter(actor.declaration(), message, "message");
             ref.addMethods(asks.ask(asks.generic(CodeBlock.of("this"), "askFor")));
             ref.addMethods(asks.askAsync(CodeBlock.of("askLater")));
         }
+    }
+
+    /** An operation may be called {@code tell} too, and take a class that is also a message. */
+    private static String tell(ActorModel actor) {
+        return actor.operations().hasRecords() ? "super.tell" : "tell";
     }
 
     // public void send(CartMessage.AddItem message) {

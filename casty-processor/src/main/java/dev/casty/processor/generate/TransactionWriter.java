@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.operation.CallForm;
 import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability;
@@ -59,11 +60,14 @@ final class TransactionWriter {
                         .addStatement("this.transaction = transaction")
                         .build());
         var ref = CodeBlock.of("$T.this", actor.refClass());
-        OnceWriter.storable(actor)
+        var messages = OnceWriter.storable(actor)
                 .filter(each -> isAnsweredAtOnce(actor, each))
+                .toList();
+        messages.stream()
                 .map(each -> new AskWriter(actor.declaration(), each, "transaction, message"))
                 .forEach(each -> type.addMethod(each.askWithoutTimeout(each.generic(ref, "askIn"))));
-        return type.build();
+        var operations = CallForm.blocking(actor, "askIn", "this.transaction, $L");
+        return type.addMethods(operations.methods(actor, messages.stream())).build();
     }
 
     private static boolean isAnsweredAtOnce(ActorModel actor, Message message) {

@@ -9,6 +9,7 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.operation.OperationSet;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * Describes an {@code @Actor} class: its protocol, handlers, hooks, state and the names of its generated classes.
  *
  * @param stableName the name that identifies the actor class in journals and on the wire
+ * @param operations the methods that callers invoke by name, each of which is also a message of the protocol
  * @param constructors all constructors in source order, including private ones
  * @param base the initial behavior, made up of the handlers of the actor class itself
  * @param behaviors the nested behaviors, in source order
@@ -49,6 +51,7 @@ public record ActorModel(
         GeneratedName context,
         GeneratedName dispatch,
         Protocol protocol,
+        OperationSet operations,
         List<Constructor> constructors,
         BehaviorModel base,
         List<BehaviorModel> behaviors,
@@ -107,6 +110,11 @@ public record ActorModel(
     /** Returns a formatter for type names as seen from the actor class. */
     public TypeFormatter formatter() {
         return new TypeFormatter(declaration.name());
+    }
+
+    /** Returns the name of a message as seen from the actor class, or that of its operation. */
+    public String labelOf(Message message) {
+        return message.operation() == null ? formatter().label(message.name()) : message.label();
     }
 
     /** Returns the serializability check for the types that this actor uses. */

@@ -1,7 +1,9 @@
 package dev.casty.processor.model;
 
 import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.operation.Operation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Describes a class that has handlers: the actor itself, or a concrete nested class that implements {@code Behavior}.
@@ -10,6 +12,13 @@ import java.util.List;
  * @param cases the handler selected for each message of the actor, ordered by message number
  */
 public record BehaviorModel(Declaration declaration, List<Handler> handlers, List<Case> cases) {
+
+    /** Returns the operations as the class declares them, in source order. */
+    public List<Operation> operations() {
+        return handlers.stream()
+                .flatMap(each -> Stream.ofNullable(each.operation()))
+                .toList();
+    }
 
     /** A message and the handler selected for it. */
     public record Case(Message message, Choice choice) {

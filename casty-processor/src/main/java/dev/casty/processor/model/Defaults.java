@@ -13,12 +13,17 @@ public record Defaults(int version, Source source) {
 
     public static final Defaults IMPLICIT = new Defaults(ORIGINAL, Source.NONE);
 
+    /** The version of an actor with operations that selects none, which never changes either. */
+    public static final Defaults OF_METHODS = new Defaults(3, Source.METHODS);
+
     /** The place where the version was selected, in order of precedence. */
     public enum Source {
         /** The element {@code defaults} of {@code @Actor} or {@code @Saga}. */
         ANNOTATION,
         /** {@code -Acasty.defaults}. */
         OPTION,
+        /** {@code methods = true}. */
+        METHODS,
         NONE
     }
 

@@ -5,7 +5,9 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.operation.Operation;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a message class that an actor accepts, and its reply type.
@@ -17,7 +19,8 @@ import java.util.List;
  *     determines it returns a primitive
  * @param visibility the effective visibility of the message class
  * @param replyVisibility the effective visibility of the reply type
- * @param origin the annotation value or handler parameter that introduced the message
+ * @param operation the operation whose record the class is; null for a handwritten class
+ * @param origin the annotation value, handler parameter or operation that introduced the message
  */
 public record Message(
         ClassName name,
@@ -29,6 +32,7 @@ public record Message(
         ReplySource replySource,
         Visibility visibility,
         Visibility replyVisibility,
+        @Nullable Operation operation,
         Origin origin)
         implements StoredType {
 
@@ -42,9 +46,9 @@ public record Message(
         NONE
     }
 
-    /** Returns the name without its package. */
+    /** Returns the name without its package, or that of the operation. */
     public String label() {
-        return TypeNames.of(name);
+        return operation == null ? TypeNames.of(name) : operation.label();
     }
 
     /** Returns whether this is an {@code Emitted} whose handler depends on the type of its event. */

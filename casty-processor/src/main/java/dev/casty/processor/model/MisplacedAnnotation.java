@@ -65,6 +65,13 @@ public sealed interface MisplacedAnnotation {
     /** A {@code @StateVersion} annotation on a class that is not a durable actor. */
     record MisplacedVersion(Declaration holder, Origin origin) implements MisplacedAnnotation {}
 
+    /**
+     * An annotation of a stored form on a method or parameter that doesn't belong to an operation.
+     *
+     * @param name the name of the method or parameter
+     */
+    record Unstored(String annotation, String name, Origin origin) implements MisplacedAnnotation {}
+
     /** An annotation of sagas, or a {@code @Limit}, on a method that no reader looks at. */
     record Stray(String annotation, Origin origin) implements MisplacedAnnotation {}
 }

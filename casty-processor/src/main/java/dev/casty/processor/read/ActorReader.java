@@ -3,6 +3,7 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
+import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
@@ -11,6 +12,7 @@ import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.operation.OperationSet;
 import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
@@ -30,6 +32,8 @@ import dev.casty.processor.read.handler.HandlerReader;
 import dev.casty.processor.read.handler.HookReader;
 import dev.casty.processor.read.handler.MessageCollector;
 import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.handler.OperationReader;
+import dev.casty.processor.read.handler.OperationReader.DeclaredOperation;
 import dev.casty.processor.read.handler.ReplyResolver;
 import dev.casty.processor.read.handler.RetryReader;
 import dev.casty.processor.read.recovery.RecoveryAnalysis;
@@ -54,6 +58,7 @@ public final class ActorReader {
     private final List<TypeElement> behaviors;
     private final TypeTableReader table;
     private final RetryReader retries;
+    private final OperationReader operations;
 
     private ActorReader(Compilation compilation, TypeElement actor) {
         this.compilation = compilation;
@@ -64,6 +69,7 @@ public final class ActorReader {
         this.behaviors = NestedBehaviors.of(actor);
         this.table = new TypeTableReader(compilation, types, actor);
         this.retries = new RetryReader(compilation, types, actor);
+        this.operations = new OperationReader(compilation, types, actor);
     }
 
     public static boolean isActor(TypeElement type) {
@@ -97,19 +103,23 @@ public final class ActorReader {
                 .flatMap(each -> each.message().stream())
                 .toList();
         var matcher = new HandlerMatcher(
+                operations.declared().stream().map(DeclaredOperation::operation).toList(),
                 messages,
                 new ReplyResolver(compilation, types, table, actor),
                 handlerClasses,
                 FollowedTypes.read(compilation, table, parameters));
         var models = matcher.behaviors();
-        var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), messages.supertypes());
+        var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), matcher.supertypes());
         var constructors = new ConstructorReader(types, table).read(actor);
+        var operationSet = operations.toSet(constructors);
+        types.markUnresolvedUnless(operationSet.isResolved());
         var hooks = new HookReader(methods).read(members);
         var calls = withPeers
                 ? new CallReader(compilation, types, methods, each -> new ActorReader(compilation, each).read(false))
                         .read(actor, members)
                 : CallModel.NONE;
         var supervision = SupervisionReader.read(types, actor);
+        operations.addRecordsTo(table);
         messages.ordered().forEach(each -> table.add(each.mirror(), each.element()));
         var durability =
                 new DurabilityReader(compilation, types, actor, table).read(hierarchy, behaviors, members, methods);
@@ -132,11 +142,12 @@ public final class ActorReader {
         return new ActorModel(
                 types.declaration(actor),
                 StableNames.ofClass(actor),
-                DefaultsReader.read(compilation, types, actor, KnownTypes.ACTOR),
+                defaults(operationSet),
                 compilation.generatedName(actor, GeneratedNames.Role.REF),
                 compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
                 compilation.generatedName(actor, GeneratedNames.Role.DISPATCH),
                 protocol,
+                operationSet,
                 constructors,
                 models.get(0),
                 models.subList(1, models.size()),
@@ -166,9 +177,14 @@ public final class ActorReader {
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));
     }
 
+    private Defaults defaults(OperationSet operationSet) {
+        var selected = DefaultsReader.read(compilation, types, actor, KnownTypes.ACTOR);
+        return selected.isImplicit() && operationSet.usesMethods() ? Defaults.OF_METHODS : selected;
+    }
+
     private List<HandlerMatcher.HandlerClass> handlerClasses(MethodReader methods, List<Members.Member> members) {
         var handlerClasses = new ArrayList<HandlerMatcher.HandlerClass>();
-        var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
+        var handlers = new HandlerReader(compilation, types, methods, retries, operations).read(members);
         handlerClasses.add(new HandlerMatcher.HandlerClass(types.declaration(actor), handlers));
         behaviors.forEach(each -> handlerClasses.add(behavior(each)));
         return handlerClasses;
@@ -180,7 +196,7 @@ public final class ActorReader {
         types.recordUse(type);
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
-        var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
+        var handlers = new HandlerReader(compilation, types, methods, retries, operations).read(members);
         return new HandlerMatcher.HandlerClass(types.declaration(type), handlers);
     }
 
@@ -219,6 +235,8 @@ public final class ActorReader {
 
     private Optional<TypeElement> element(Member member) {
         var value = member.origin().value();
-        return member.kind().isMessage() && value != null ? compilation.classIn(value) : Optional.empty();
+        return member.kind().isMessage() && value != null
+                ? compilation.classIn(value).filter(each -> !operations.isOwn(ClassName.get(each)))
+                : Optional.empty();
     }
 }

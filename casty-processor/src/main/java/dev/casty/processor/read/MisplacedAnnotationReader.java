@@ -87,6 +87,7 @@ public final class MisplacedAnnotationReader {
                         annotated.apply(MigrationReader.MIGRATE).flatMap(MigrationReader::misplaced),
                         annotated.apply(MigrationReader.REVERT).flatMap(MigrationReader::misplaced),
                         annotated.apply(KnownTypes.STATE_VERSION).flatMap(MigrationReader::misplacedVersion),
+                        UnstoredAnnotationReader.read(annotated),
                         StrayAnnotationReader.read(present, round).stream())
                 .<MisplacedAnnotation>flatMap(each -> each)
                 .toList();

@@ -8,6 +8,7 @@ import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -168,7 +169,7 @@ public final class ProjectionReader {
                 .filter(at -> !ProjectionModel.isConnection(method.parameters().get(at)))
                 .<TypeMirror>mapToObj(methods.typeOf(element).getParameterTypes()::get)
                 .toList();
-        if (parameters.size() != 1) {
+        if (parameters.size() != 1 || Operations.namedMessage(element).isPresent()) {
             return new ProjectionModel.Handler(method, null, false);
         }
         var wrapped = compilation.argument(parameters.getFirst(), ProjectionModel.LOGGED);

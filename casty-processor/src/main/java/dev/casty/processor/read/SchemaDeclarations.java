@@ -8,9 +8,13 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.OperationReader;
+import dev.casty.processor.read.handler.OperationReader.DeclaredOperation;
+import dev.casty.processor.read.type.TypeReader;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,21 +42,49 @@ public record SchemaDeclarations(Compilation compilation) {
 
     /** Returns the position of a class, if it is compiled from source. */
     public Optional<Origin> position(String type) {
-        return type(type).filter(compilation::isSource).map(Origin::of);
+        return declaration(type).filter(compilation::isSource).map(Origin::of);
     }
 
-    /** Returns the position of the field, component or constant with a matching stable name, if it is in source. */
+    /** Returns the operation that a record is generated for in this compilation. */
+    private Optional<DeclaredOperation> operation(String type) {
+        int dot = type.lastIndexOf('.');
+        int dollar = type.indexOf('$', dot + 1);
+        return Optional.of(type)
+                .filter(any -> dollar > dot + 1)
+                .map(any -> ClassName.get(type.substring(0, Math.max(0, dot)), type.substring(dot + 1, dollar)))
+                .flatMap(compilation.names()::operationsOf)
+                .flatMap(each -> compilation.find(each.owner().canonicalName()))
+                .stream()
+                .flatMap(actor ->
+                        new OperationReader(compilation, new TypeReader(compilation, actor), actor).declared().stream())
+                .filter(each -> each.operation().record().reflectionName().equals(type))
+                .findFirst();
+    }
+
+    /** Returns what the user has written for a type: the method of an operation, or else the class. */
+    private Optional<Element> declaration(String type) {
+        return operation(type).<Element>map(DeclaredOperation::method).or(() -> type(type));
+    }
+
+    private Stream<? extends Element> parts(String type) {
+        return operation(type)
+                .<Stream<? extends Element>>map(each -> each.arguments().stream())
+                .orElseGet(() -> type(type).stream()
+                        .flatMap(each -> each.getEnclosedElements().stream())
+                        .filter(each -> each.getKind().isField()));
+    }
+
+    /** Returns the position of the field, component, argument or constant with a matching stable name, if it is in source. */
     public Optional<Origin> position(String type, Predicate<String> stableName) {
-        return type(type).filter(compilation::isSource).stream()
-                .flatMap(each -> each.getEnclosedElements().stream())
-                .filter(each -> each.getKind().isField() && stableName.test(StableNames.of(each)))
+        return parts(type)
+                .filter(each -> compilation.isSource(each) && stableName.test(StableNames.of(each)))
                 .findFirst()
                 .map(Origin::of);
     }
 
     /** Returns the strings in one of Casty's annotations on a type. */
     public Set<String> annotationValues(String type, String annotation) {
-        return type(type).stream()
+        return declaration(type).stream()
                 .flatMap(each -> Annotations.texts(each, KnownTypes.annotation(annotation)))
                 .collect(Collectors.toSet());
     }
@@ -66,7 +98,8 @@ public record SchemaDeclarations(Compilation compilation) {
 
     /** Returns whether a type's constructor may throw if it is given null or zero for a component. */
     public boolean mayRejectMissing(String type, String component) {
-        return type(type).stream()
+        // The record of an operation has no constructor of its own, which its class file wouldn't show.
+        return type(type).filter(each -> Operations.actorOf(each).isEmpty()).stream()
                 .anyMatch(declared -> ElementFilter.fieldsIn(declared.getEnclosedElements()).stream()
                         .filter(field -> StableNames.of(field).equals(component))
                         .anyMatch(field -> !Annotations.isNullable(field) && mayCheck(declared, field)));
@@ -117,7 +150,9 @@ public record SchemaDeclarations(Compilation compilation) {
     private Stream<TypeElement> candidates(Collection<String> related) {
         var sources = compilation.sources().stream().flatMap(each -> compilation.find(each).stream());
         var classPath = related.stream().flatMap(each -> type(each.replaceFirst("\\$.*", "")).stream());
-        return Stream.concat(sources, classPath).flatMap(Declarations::withNested);
+        return Stream.concat(
+                        sources, classPath.map(each -> Operations.actorOf(each).orElse(each)))
+                .flatMap(Declarations::withNested);
     }
 
     /** Returns whether an actor declares that another class may have its names. */

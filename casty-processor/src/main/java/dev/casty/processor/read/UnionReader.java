@@ -73,6 +73,7 @@ public final class UnionReader {
         var messages = new MessageCollector(types);
         actors.stream()
                 .flatMap(each -> each.protocol().messages().stream())
+                .filter(each -> each.operation() == null)
                 .flatMap(each -> compilation.find(each.name().canonicalName()).stream())
                 .forEach(each -> messages.add(each, Origin.of(union)));
         return messages.supertypes().stream()

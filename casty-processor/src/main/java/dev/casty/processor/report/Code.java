@@ -23,7 +23,12 @@ public enum Code {
     GENERIC_HANDLER("0115", "A handler has type parameters"),
     SAME_ERASURE("0116", "Two message types have the same erasure"),
     RETRY_CONFLICT("0117", "Handlers of one message declare different retry policies"),
+    OVERLOADED_OPERATION("0118", "Two operations have the same name"),
+    ARGUMENTS_DIFFER("0119", "A behavior declares an operation with other arguments"),
+    OPERATION_CLASH("0120", "An operation clashes with a method of the ref"),
+    INVALID_ARGUMENT("0121", "A parameter can't be an argument of an operation"),
     MISSING_PARAMETER_NAMES("0122", "A class file has no parameter names"),
+    OPERATION_TAKES_ITS_MESSAGE("0123", "An operation has the stored name of a record that it takes"),
 
     UNENCODABLE_STATE("0201", "A durable field is not serializable"),
     PRIVATE_STATE("0202", "A durable field is private"),
@@ -53,6 +58,7 @@ public enum Code {
     UNERASABLE_VALUE("0232", "An erasure can't remove a sensitive value"),
     OLDER_DEFAULTS("0233", "A durable actor is compiled with older defaults than before"),
 
+    CONVERTED_DEFAULTS("0234", "An actor that now has methods must declare its defaults"),
     UNION_OVERLAP("0301", "Two union members accept the same message"),
     UNION_MEMBER("0302", "A union member is not an actor"),
     UNION_CYCLE("0303", "A union contains itself"),

@@ -3,6 +3,7 @@ package dev.casty.processor.report;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,6 +54,14 @@ public record Violation(
 
     public Violation help(List<String> lines) {
         return new Violation(code, origin, summary, details, joined(helpLines, lines), withSnippet);
+    }
+
+    /** Returns a copy whose help text, which must exist, ends with an alternative. */
+    public Violation orHelp(String alternative) {
+        var lines = new ArrayList<>(helpLines);
+        lines.add(lines.removeLast() + ";");
+        lines.add("or " + alternative);
+        return new Violation(code, origin, summary, details, lines, withSnippet);
     }
 
     /** Returns a copy with these lines appended to the suggested code. */

@@ -32,6 +32,9 @@ import dev.casty.processor.validate.handler.ProtocolMemberRule;
 import dev.casty.processor.validate.handler.ReplyTypeRule;
 import dev.casty.processor.validate.handler.RetryConflictRule;
 import dev.casty.processor.validate.handler.RetryValueRule;
+import dev.casty.processor.validate.operation.ArgumentRule;
+import dev.casty.processor.validate.operation.OperationNameRule;
+import dev.casty.processor.validate.operation.RepeatedOperationRule;
 import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.validate.state.DurableBehaviorRule;
 import dev.casty.processor.validate.state.DurableFieldRule;
@@ -65,6 +68,9 @@ public final class ActorValidator {
             new ProtocolMemberRule(),
             new HandlerModifierRule(),
             new HandlerParameterRule(),
+            new OperationNameRule(),
+            new ArgumentRule(),
+            new RepeatedOperationRule(),
             new HandlerReplyRule(),
             new HandlerInProtocolRule(),
             new DuplicateHandlerRule(),

@@ -13,6 +13,7 @@ import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
 import dev.casty.processor.model.MisplacedAnnotation.Place;
 import dev.casty.processor.model.MisplacedAnnotation.Stray;
 import dev.casty.processor.model.MisplacedAnnotation.UncalledMethod;
+import dev.casty.processor.model.MisplacedAnnotation.Unstored;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.state.MigrationMethodRule;
@@ -46,6 +47,7 @@ public final class PlacementValidator {
             case MisplacedRetry misplaced -> retry(misplaced);
             case MisplacedMigration misplaced -> MigrationMethodRule.misplaced(misplaced);
             case MisplacedVersion misplaced -> MigrationMethodRule.misplacedVersion(misplaced.holder());
+            case Unstored misplaced -> unstored(misplaced);
             case Stray stray -> SagaValidator.misplaced(stray.annotation(), stray.origin());
         };
     }
@@ -102,6 +104,14 @@ public final class PlacementValidator {
         return error(misplaced, "@Retry has no effect on " + method + ", which is not a handler")
                 .because("only handlers are retried, not hooks or the methods that a handler calls")
                 .help("move @Retry to a method with @On, or remove it");
+    }
+
+    private static Violation unstored(Unstored misplaced) {
+        var annotation = "@" + misplaced.annotation();
+        return error(misplaced, annotation + " has no effect on " + misplaced.name() + ", which is not stored")
+                .because("the only methods and parameters that are stored are those of an operation: a plain @On method"
+                        + " of an actor with methods = true")
+                .help("move " + annotation + " to the record, component or field that is stored, or remove it");
     }
 
     private static Violation behavior(BehaviorOutsideActor misplaced) {

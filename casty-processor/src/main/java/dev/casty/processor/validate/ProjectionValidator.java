@@ -122,7 +122,7 @@ public final class ProjectionValidator {
                     .help(
                             "declare a void method that is not private, static or generic, and takes an event or a"
                                     + " Logged event,",
-                            "and optionally a java.sql.Connection"));
+                            "and optionally a java.sql.Connection; its @On names no class"));
         } else if (projection.events().stream()
                 .noneMatch(each -> each.handlers().contains(handler))) {
             violations.add(Violation.of(

@@ -34,12 +34,14 @@ public record SourceFile(Declaration owner, Set<String> javaLangNames, Set<Strin
 
     /** Starts a class in the owner's package that originates from another declaration. */
     public TypeSpec.Builder classBuilder(ClassName name, Origin origin) {
-        var type = TypeSpec.classBuilder(name)
-                .addOriginatingElement(origin.element())
+        return generated(TypeSpec.classBuilder(name).addModifiers(Modifier.FINAL), origin);
+    }
+
+    private TypeSpec.Builder generated(TypeSpec.Builder type, Origin origin) {
+        type.addOriginatingElement(origin.element())
                 .addAnnotation(AnnotationSpec.builder(RuntimeTypes.GENERATED)
                         .addMember("value", "$S", "dev.casty.processor")
-                        .build())
-                .addModifiers(Modifier.FINAL);
+                        .build());
         if (!warnings.isEmpty()) {
             type.addAnnotation(suppress(warnings));
         }
@@ -48,7 +50,15 @@ public record SourceFile(Declaration owner, Set<String> javaLangNames, Set<Strin
 
     /** Starts a class that is public if its owner is. */
     public TypeSpec.Builder visibleClassBuilder(ClassName name) {
-        var type = classBuilder(name);
+        return asVisibleAsOwner(classBuilder(name));
+    }
+
+    /** Starts an interface that is public if its owner is. */
+    public TypeSpec.Builder visibleInterfaceBuilder(ClassName name) {
+        return asVisibleAsOwner(generated(TypeSpec.interfaceBuilder(name), owner.origin()));
+    }
+
+    private TypeSpec.Builder asVisibleAsOwner(TypeSpec.Builder type) {
         if (owner.effectiveVisibility() == Visibility.PUBLIC) {
             type.addModifiers(Modifier.PUBLIC);
         }

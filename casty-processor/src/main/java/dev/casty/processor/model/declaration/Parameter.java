@@ -28,7 +28,7 @@ public record Parameter(String name, TypeName type, Role role, MessageKind kind,
         FAILED_MESSAGE,
         /** The {@code ActorRef} of an {@code @OnChildFailure} hook. */
         CHILD,
-        /** A constructor's argument. */
+        /** An argument of a constructor or an operation. */
         ARGUMENT,
         /** A {@code @Provided} constructor parameter. */
         PROVIDED,

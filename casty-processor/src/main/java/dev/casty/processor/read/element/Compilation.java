@@ -45,7 +45,13 @@ public record Compilation(
         inputs.add(element, InputLog.Extent.WHOLE);
         if (element instanceof TypeElement type && !qualifiedName(type).startsWith("java.")) {
             TypeHierarchy.of(type).classes().forEach(each -> inputs.add(each, InputLog.Extent.WHOLE));
+            Operations.actorOf(type).ifPresent(each -> inputs.add(each, InputLog.Extent.WHOLE));
         }
+    }
+
+    /** Returns whether a class is left from an earlier compilation, and this one is about to replace it. */
+    public boolean isOutdated(TypeElement type) {
+        return isGenerated(Declarations.topLevel(type)) && names.isOutdated(ClassName.get(type));
     }
 
     /** Returns whether Casty has generated a class. */
@@ -133,9 +139,9 @@ public record Compilation(
         if (!SourceVersion.isIdentifier(name.simpleName())) {
             return new GeneratedName(name, State.INVALID);
         }
+        boolean isTaken = isHandwritten(name, owner) && !names.isCurrent(name);
         return new GeneratedName(
-                name,
-                isHandwritten(name, owner) || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
+                name, isTaken || !names.isFirst(name, ClassName.get(owner)) ? State.TAKEN : State.FREE);
     }
 
     /** Returns whether the module of {@code user} already has a class with this name. */

@@ -4,9 +4,13 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.source.SourceFiles;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -16,6 +20,7 @@ import javax.lang.model.element.TypeElement;
  */
 public final class GeneratedNames {
     private final Map<String, List<Entry>> bySimpleName = new HashMap<>();
+    private final Set<ClassName> current = new HashSet<>();
     private final SourceFiles sourceFiles;
 
     public GeneratedNames(SourceFiles sourceFiles) {
@@ -26,7 +31,9 @@ public final class GeneratedNames {
     public enum Role {
         REF,
         CONTEXT,
-        DISPATCH
+        DISPATCH,
+        /** The sealed interface of the records of an actor's operations. */
+        OPERATIONS
     }
 
     /** A class to generate for {@code owner}. */
@@ -48,9 +55,35 @@ public final class GeneratedNames {
 
     /** Registers the classes generated for an actor, or for the actor that a saga becomes. */
     public void addActor(TypeElement actor) {
-        for (var role : Role.values()) {
+        for (var role : List.of(Role.REF, Role.CONTEXT, Role.DISPATCH)) {
             add(actor, role);
         }
+    }
+
+    /** Registers the interface that is generated for an actor with operations. */
+    public void addOperations(TypeElement actor) {
+        add(actor, Role.OPERATIONS);
+    }
+
+    /** Records that the compiler sees the version of these interfaces that this compilation has generated. */
+    public void markCurrent(Collection<ClassName> operations) {
+        current.addAll(operations);
+    }
+
+    boolean isCurrent(ClassName operations) {
+        return current.contains(operations);
+    }
+
+    /** Returns whether a class belongs to an interface of operations that this compilation has yet to generate. */
+    public boolean isOutdated(ClassName type) {
+        return operationsOf(type).isPresent() && !isCurrent(type.topLevelClassName());
+    }
+
+    /** Returns the entry of the interface of operations that is or contains a class, if this compilation generates it. */
+    public Optional<Entry> operationsOf(ClassName type) {
+        return entries(type.topLevelClassName()).stream()
+                .filter(each -> each.role() == Role.OPERATIONS)
+                .findFirst();
     }
 
     /** Registers the ref generated for a union. */
@@ -77,6 +110,7 @@ public final class GeneratedNames {
             case REF -> "Ref";
             case CONTEXT -> "Context";
             case DISPATCH -> "Dispatch";
+            case OPERATIONS -> "Op";
         };
         var name = ClassName.get(owner);
         var prefix = Annotations.find(owner, KnownTypes.PREFIX).flatMap(each -> Annotations.text(each, "value"));
@@ -94,6 +128,30 @@ public final class GeneratedNames {
 
     /** Resolves a name that the compiler couldn't resolve in the file of {@code user}. */
     public Resolution resolve(String name, String packageOfUser, Element user) {
+        var resolution = resolveTopLevel(name, packageOfUser, user);
+        return resolution instanceof Unknown ? resolveRecord(name, packageOfUser, user) : resolution;
+    }
+
+    /** Resolves the record of an operation, such as {@code CartOp.Add}, without checking that there is such an operation. */
+    private Resolution resolveRecord(String name, String packageOfUser, Element user) {
+        var qualified = name.contains(".")
+                ? name
+                : sourceFiles.importsOf(user).stream()
+                        .filter(each -> each.endsWith("." + name))
+                        .findFirst()
+                        .orElse(name);
+        int dot = qualified.lastIndexOf('.');
+        if (dot > 0
+                && resolveTopLevel(qualified.substring(0, dot), packageOfUser, user) instanceof Resolved(var outer)
+                && outer.role() == Role.OPERATIONS
+                && isOutdated(outer.name())) {
+            var record = outer.name().nestedClass(qualified.substring(dot + 1));
+            return new Resolved(new Entry(record, outer.role(), outer.owner(), outer.visibility()));
+        }
+        return new Unknown();
+    }
+
+    private Resolution resolveTopLevel(String name, String packageOfUser, Element user) {
         var simpleName = name.substring(name.lastIndexOf('.') + 1);
         var candidates = bySimpleName.getOrDefault(simpleName, List.of());
         if (candidates.isEmpty()) {

@@ -16,11 +16,13 @@ public final class KnownTypes {
     public static final ClassName REQUEST_RETENTION = annotation("RequestRetention");
     public static final ClassName SUPERVISED = annotation("Supervised");
     public static final ClassName DURABLE = annotation("Durable");
-    static final ClassName STABLE_NAME = annotation("StableName");
+    public static final ClassName STABLE_NAME = annotation("StableName");
     static final ClassName SUBTYPE_NAME = annotation("SubtypeName");
     public static final ClassName ENCODED_BY = annotation("EncodedBy");
     public static final ClassName PROVIDED = annotation("Provided");
     public static final ClassName SENSITIVE = annotation("Sensitive");
+    public static final ClassName REQUIRED = annotation("Required");
+    public static final ClassName DROPPED = annotation("Dropped");
     public static final ClassName STATE_VERSION = annotation("StateVersion");
     public static final ClassName QUERYABLE = annotation("Queryable");
     public static final ClassName SAVE_STATE = annotation("SaveState");
@@ -42,6 +44,7 @@ public final class KnownTypes {
     public static final ClassName GENERATED_REF = ClassName.get("dev.casty.spi", "GeneratedRef");
     public static final ClassName GENERATED_UNION = ClassName.get("dev.casty.spi", "GeneratedUnion");
 
+    static final ClassName OPERATION = ClassName.get("dev.casty.spi", "Operation");
     public static final ClassName COMPLETION_STAGE = ClassName.get("java.util.concurrent", "CompletionStage");
     public static final ClassName SAFE_VARARGS = ClassName.get("java.lang", "SafeVarargs");
     public static final ClassName THROWABLE = ClassName.get("java.lang", "Throwable");

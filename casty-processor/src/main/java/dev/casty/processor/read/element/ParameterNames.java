@@ -21,6 +21,14 @@ public final class ParameterNames {
                 .anyMatch(each -> areMissing(compilation, each));
     }
 
+    /** Returns the first class that declares an operation of the actor, and has lost its parameter names. */
+    public static Optional<TypeElement> missingInOperationsOf(Compilation compilation, TypeElement actor) {
+        return Operations.in(compilation.elements(), actor).stream()
+                .filter(each -> areMissing(compilation, each))
+                .map(each -> (TypeElement) Objects.requireNonNull(each.getEnclosingElement(), "owner"))
+                .findFirst();
+    }
+
     /**
      * Returns the names that a full build sees for the parameters of one of this module's constructors. Returns empty for
      * another module's, and if the class file lacks them and the source doesn't settle it.

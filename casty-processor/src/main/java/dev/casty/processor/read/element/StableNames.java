@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
+import org.jspecify.annotations.Nullable;
 
 /** Determines the name under which an element is serialized: its {@code @StableName}, or else a default. */
 public final class StableNames {
@@ -49,12 +50,38 @@ public final class StableNames {
      * simple name.
      */
     public static List<String> aliases(TypeElement type) {
-        var binaryName = ClassName.get(type).reflectionName();
-        var stableName = of(type, binaryName);
+        var name = ClassName.get(type);
+        var stableName = of(type, name.reflectionName());
+        var simpleNames = SubtypeNames.isSimple(stableName) ? List.of(stableName) : List.<String>of();
+        return aliases(name, type.getEnclosingElement(), stableName, simpleNames);
+    }
+
+    /** Returns the stable name of an operation, which by default is that of a record that is nested in its actor. */
+    public static String ofOperation(TypeElement actor, Element method) {
+        return of(method, ofClass(actor) + "$" + capitalized(method.getSimpleName()));
+    }
+
+    /** Returns the aliases of that record. A simple stable name counts as the earlier name of the method. */
+    public static List<String> aliasesOfOperation(TypeElement actor, Element method) {
+        var stableName = ofOperation(actor, method);
+        var simpleNames = SubtypeNames.isSimple(stableName) && !stableName.isEmpty()
+                ? List.of(capitalized(stableName))
+                : List.<String>of();
+        var record = ClassName.get(actor).nestedClass(capitalized(method.getSimpleName()));
+        return aliases(record, actor, stableName, simpleNames);
+    }
+
+    public static String capitalized(CharSequence name) {
+        int first = Character.codePointAt(name, 0);
+        return Character.toString(Character.toUpperCase(first))
+                + name.subSequence(Character.charCount(first), name.length());
+    }
+
+    private static List<String> aliases(
+            ClassName type, @Nullable Element enclosing, String stableName, List<String> earlierSimpleNames) {
+        var binaryName = type.reflectionName();
         var aliases = new LinkedHashSet<String>();
-        for (var each = type.getEnclosingElement();
-                each instanceof TypeElement outer;
-                each = each.getEnclosingElement()) {
+        for (var each = enclosing; each instanceof TypeElement outer; each = each.getEnclosingElement()) {
             var outerName = ClassName.get(outer).reflectionName();
             if (Annotations.has(outer, KnownTypes.ACTOR)
                     && !of(outer, outerName).equals(outerName)) {
@@ -62,10 +89,10 @@ public final class StableNames {
                 aliases.add(of(outer, outerName) + binaryName.substring(outerName.length()));
             }
         }
-        if (SubtypeNames.isSimple(stableName)) {
-            int length = type.getSimpleName().length();
+        int length = type.simpleName().length();
+        for (var simpleName : earlierSimpleNames) {
             aliases.addAll(Stream.concat(Stream.of(binaryName), aliases.stream())
-                    .map(each -> each.substring(0, each.length() - length) + stableName)
+                    .map(each -> each.substring(0, each.length() - length) + simpleName)
                     .toList());
         }
         aliases.remove(stableName);

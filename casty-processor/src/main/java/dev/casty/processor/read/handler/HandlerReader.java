@@ -2,22 +2,29 @@ package dev.casty.processor.read.handler;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.LimitModel;
 import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.RetryModel;
+import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.operation.Operation;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
@@ -26,14 +33,17 @@ import javax.lang.model.type.WildcardType;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code @On} methods of one class, before the actor's messages are known. */
-public record HandlerReader(Compilation compilation, TypeReader types, MethodReader methods, RetryReader retries) {
-
+public record HandlerReader(
+        Compilation compilation,
+        TypeReader types,
+        MethodReader methods,
+        RetryReader retries,
+        OperationReader operations) {
     /**
      * A handler as declared, not yet matched with messages.
      *
      * @param replyVisibility the effective visibility of the reply type
      * @param replyType the reply type
-     * @param message its message parameter; empty unless it has exactly one, of a valid type
      * @param retry its {@code @Retry} annotation; null if it has none
      */
     public record DeclaredHandler(
@@ -41,23 +51,38 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
             Reply reply,
             Visibility replyVisibility,
             TypeMirror replyType,
-            Optional<MessageParameter> message,
+            Subject subject,
             @Nullable RetryModel retry,
             @Nullable LimitModel limit) {
-        /** Returns whether this handler's parameter is one of the classes in a message's hierarchy. */
-        boolean accepts(TypeHierarchy type) {
-            return message.filter(each -> type.contains(each.name())).isPresent();
+        /** Returns the message class that it introduces, which is never the record of one of the actor's operations. */
+        public Optional<MessageParameter> message() {
+            return subject.message();
         }
 
-        /** Returns whether this handler's parameter is the same class as the other's, or a supertype of it. */
+        boolean accepts(MessageClass message) {
+            return subject.handled().filter(message::isSubtypeOf).isPresent();
+        }
+
+        /** Returns whether this handler's message is the same class as the other's, or a supertype of it. */
         boolean covers(DeclaredHandler other) {
-            return other.message.stream().anyMatch(each -> accepts(each.hierarchy()));
+            return other.subject.handled().filter(this::accepts).isPresent();
         }
     }
 
-    /** The message class that a handler's parameter declares. */
-    public record MessageParameter(
-            TypeElement element, TypeHierarchy hierarchy, TypeMirror mirror, TypeName type, Origin origin) {
+    /**
+     * What a handler handles.
+     *
+     * @param handled empty unless the handler has exactly one message, of a valid type
+     * @param omitted see {@link Handler#omitted}
+     */
+    record Subject(
+            Optional<MessageClass> handled,
+            Optional<MessageParameter> message,
+            @Nullable Parameter omitted,
+            @Nullable Operation operation) {}
+
+    /** The message class that a handler's parameter or annotation declares. */
+    public record MessageParameter(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
         ClassName name() {
             return ClassName.get(element);
         }
@@ -71,18 +96,24 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
     private DeclaredHandler handler(Members.Member member) {
         var retry = retries.read(member).orElse(null);
         var element = member.method();
-        var method = methods.read(element, erased -> erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE);
+        var operation = Operations.declarationOf(member)
+                .map(each -> operations.read(each, methods.type()).operation());
+        var method = methods.read(element, operation.isPresent() ? OperationReader::roleOf : HandlerReader::roleOf);
         var seen = methods.typeOf(element);
         var reply = reply(method, seen, element);
-        var message = messageParameter(method, seen.getParameterTypes());
+        var subject = operation.map(HandlerReader::subject).orElseGet(() -> subject(member, method, seen));
         return new DeclaredHandler(
                 method,
                 reply.form(),
                 reply.visibility(),
                 reply.type(),
-                message,
+                subject,
                 retry,
                 LimitReader.read(member, types));
+    }
+
+    private static Role roleOf(TypeName erased) {
+        return erased.equals(KnownTypes.REPLY_TO) ? Role.REPLY_TO : Role.MESSAGE;
     }
 
     private record DeclaredReply(Reply form, Visibility visibility, TypeMirror type) {}
@@ -129,16 +160,61 @@ public record HandlerReader(Compilation compilation, TypeReader types, MethodRea
                 .or(() -> Optional.ofNullable(wildcard.getExtendsBound()));
     }
 
-    private Optional<MessageParameter> messageParameter(Method method, List<? extends TypeMirror> mirrors) {
-        var messages = method.parameters(Role.MESSAGE);
-        if (messages.size() != 1 || !messages.get(0).kind().isMessage()) {
+    private static Subject subject(Operation operation) {
+        var record = operation.record();
+        var omitted = new Parameter("", record, Role.MESSAGE, MessageKind.CLASS, operation.origin());
+        return new Subject(Optional.of(MessageClass.ofOperation(record)), Optional.empty(), omitted, operation);
+    }
+
+    private Subject subject(Members.Member member, Method method, ExecutableType seen) {
+        var parameters = method.parameters(Role.MESSAGE);
+        var named = member.declarations().stream()
+                .flatMap(each -> namedMessage(each).stream())
+                .findFirst()
+                .filter(each -> parameters.stream().noneMatch(each::isTakenBy));
+        if (named.isPresent()) {
+            var omitted = named.get().parameter();
+            return parameters.isEmpty() ? subject(omitted, named.get().mirror(), omitted) : invalid(omitted);
+        } else if (parameters.size() != 1) {
+            return invalid(null);
+        }
+        var parameter = parameters.getFirst();
+        return subject(
+                parameter, seen.getParameterTypes().get(method.parameters().indexOf(parameter)), null);
+    }
+
+    private Subject subject(Parameter parameter, TypeMirror mirror, @Nullable Parameter omitted) {
+        var element = compilation.classOf(mirror).filter(any -> parameter.kind().isMessage());
+        return new Subject(
+                element.map(MessageClass::of),
+                element.filter(each -> !operations.isOwn(ClassName.get(each)))
+                        .map(each -> new MessageParameter(each, mirror, parameter.type(), parameter.origin())),
+                omitted,
+                null);
+    }
+
+    private static Subject invalid(@Nullable Parameter omitted) {
+        return new Subject(Optional.empty(), Optional.empty(), omitted, null);
+    }
+
+    /** The class in {@code @On}, described as the parameter that would take it. */
+    private record NamedMessage(Parameter parameter, TypeMirror mirror) {
+        boolean isTakenBy(Parameter declared) {
+            return TypeNames.erased(declared.type()).equals(TypeNames.erased(parameter.type()));
+        }
+    }
+
+    private Optional<NamedMessage> namedMessage(ExecutableElement method) {
+        var value = Operations.namedMessage(method);
+        if (value.isEmpty()) {
             return Optional.empty();
         }
-        var parameter = messages.get(0);
-        var mirror = mirrors.get(method.parameters().indexOf(parameter));
-        return compilation
-                .classOf(mirror)
-                .map(each -> new MessageParameter(
-                        each, TypeHierarchy.of(each), mirror, parameter.type(), parameter.origin()));
+        if (!(value.get().getValue() instanceof TypeMirror type)) {
+            types.markUnresolved();
+            return Optional.empty();
+        }
+        var use = types.read(type, method);
+        var parameter = new Parameter("", use.name(), Role.MESSAGE, methods.kind(type, use), types.origin(method));
+        return Optional.of(new NamedMessage(parameter, type));
     }
 }

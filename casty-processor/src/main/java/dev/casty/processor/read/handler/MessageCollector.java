@@ -136,7 +136,7 @@ public final class MessageCollector {
     }
 
     /** Returns the messages that are assignable to a type. */
-    List<ClassName> subtypesOf(ClassName type) {
+    private List<ClassName> subtypesOf(ClassName type) {
         return entries.values().stream()
                 .filter(each -> each.hierarchy().contains(type))
                 .map(Entry::name)

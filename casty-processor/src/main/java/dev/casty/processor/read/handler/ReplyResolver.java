@@ -1,9 +1,11 @@
 package dev.casty.processor.read.handler;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.BehaviorModel.ReplyMatch;
 import dev.casty.processor.model.Message.ReplySource;
 import dev.casty.processor.model.Reply;
+import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
@@ -14,67 +16,78 @@ import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 
 /** Determines the reply type of each message, and whether each handler conforms to it. */
 public record ReplyResolver(Compilation compilation, TypeReader types, TypeTableReader table, TypeElement actor) {
 
-    /** A message's reply type and the declaration that determined it. */
-    record ResolvedReply(TypeName type, ReplySource source, Visibility visibility) {
-        static final ResolvedReply NONE = new ResolvedReply(TypeName.VOID, ReplySource.NONE, Visibility.PUBLIC);
-    }
-
     /**
-     * Uses the message's {@code Request} type, or else the first handler that is not a void fallback. The type is added
-     * to the type table.
+     * A message's reply type and the declaration that determined it.
+     *
+     * @param requested the type argument of the message's {@code Request}
      */
-    ResolvedReply resolve(MessageCollector.Entry message, List<DeclaredHandler> handlers) {
-        return requested(message)
-                .orElseGet(() -> handlers.stream()
-                        .filter(each -> each.method().resolved() && !isVoidFallback(each, message))
-                        .findFirst()
-                        .map(this::resolved)
-                        .orElse(ResolvedReply.NONE));
+    record ResolvedReply(TypeName type, ReplySource source, Visibility visibility, Optional<TypeMirror> requested) {
+        static final ResolvedReply NONE =
+                new ResolvedReply(TypeName.VOID, ReplySource.NONE, Visibility.PUBLIC, Optional.empty());
     }
 
-    private ResolvedReply resolved(DeclaredHandler handler) {
-        if (!handler.reply().type().equals(TypeName.VOID)) {
-            table.add(handler.replyType(), actor);
-        }
-        return new ResolvedReply(handler.reply().type(), ReplySource.HANDLER, handler.replyVisibility());
-    }
-
-    private Optional<ResolvedReply> requested(MessageCollector.Entry message) {
+    /** Returns the reply type of a message that implements {@code Request}, and adds it to the type table. */
+    Optional<ResolvedReply> requested(MessageCollector.Entry message) {
         return compilation.argument(message.mirror(), KnownTypes.REQUEST).map(type -> {
             var use = types.read(type, message.element());
             table.add(type, message.element());
             return use.name().equals(KnownTypes.VOID)
-                    ? new ResolvedReply(TypeName.VOID, ReplySource.REQUEST, Visibility.PUBLIC)
-                    : new ResolvedReply(use.name(), ReplySource.REQUEST, use.visibility());
+                    ? new ResolvedReply(TypeName.VOID, ReplySource.REQUEST, Visibility.PUBLIC, Optional.of(type))
+                    : new ResolvedReply(use.name(), ReplySource.REQUEST, use.visibility(), Optional.of(type));
         });
     }
 
-    /** Returns whether the handler is a void fallback for a supertype of the message. It may call {@code ctx.reply}. */
-    private static boolean isVoidFallback(DeclaredHandler handler, MessageCollector.Entry message) {
-        return handler.reply() instanceof Reply.Acknowledgement
-                && handler.message()
-                        .filter(each -> !each.name().equals(message.name()))
-                        .isPresent();
+    /** Returns the reply type of the first handler that is not a void fallback, and adds it to the type table. */
+    ResolvedReply inferred(MessageClass message, List<DeclaredHandler> handlers) {
+        return handlers.stream()
+                .filter(each -> each.method().resolved() && !isVoidFallback(each, message))
+                .findFirst()
+                .map(this::resolved)
+                .orElse(ResolvedReply.NONE);
     }
 
-    ReplyMatch match(DeclaredHandler handler, MessageCollector.Entry message, ResolvedReply resolved) {
+    private ResolvedReply resolved(DeclaredHandler handler) {
+        var type = handler.reply().type();
+        if (!type.equals(TypeName.VOID)) {
+            table.add(handler.replyType(), actor);
+        }
+        return new ResolvedReply(type, ReplySource.HANDLER, handler.replyVisibility(), Optional.empty());
+    }
+
+    /**
+     * Returns whether the handler is void and need not reply with the message's type, but may stash, refuse or call
+     * {@code ctx.reply}. That holds if it takes a supertype of the message, and for a behavior's operation with a context.
+     */
+    private boolean isVoidFallback(DeclaredHandler handler, MessageClass message) {
+        var operation = handler.subject().operation();
+        boolean isFallback = operation == null
+                ? handler.subject()
+                        .handled()
+                        .filter(each -> !each.name().equals(message.name()))
+                        .isPresent()
+                : !operation.holder().equals(ClassName.get(actor))
+                        && !handler.method().parameters(Role.CONTEXT).isEmpty();
+        return isFallback && handler.reply() instanceof Reply.Acknowledgement;
+    }
+
+    ReplyMatch match(DeclaredHandler handler, MessageClass message, ResolvedReply resolved) {
         if (isVoidFallback(handler, message)) {
             return resolved.type().equals(TypeName.VOID) ? ReplyMatch.MATCHES : ReplyMatch.VOID_FALLBACK;
         }
-        return boxed(handler.reply().type()).equals(boxed(resolved.type())) || isNarrower(handler, message)
+        return boxed(handler.reply().type()).equals(boxed(resolved.type())) || isNarrower(handler, resolved)
                 ? ReplyMatch.MATCHES
                 : ReplyMatch.MISMATCH;
     }
 
     /** Returns whether a handler replies with a subtype of the requested type. */
-    private boolean isNarrower(DeclaredHandler handler, MessageCollector.Entry message) {
+    private boolean isNarrower(DeclaredHandler handler, ResolvedReply resolved) {
         return handler.replyType().getKind() == TypeKind.DECLARED
-                && compilation
-                        .argument(message.mirror(), KnownTypes.REQUEST)
+                && resolved.requested()
                         .filter(each -> each.getKind() == TypeKind.DECLARED)
                         .filter(each -> compilation.types().isSubtype(handler.replyType(), each))
                         .isPresent();

@@ -1,5 +1,9 @@
 package dev.casty.processor.read.type;
 
+import static dev.casty.processor.read.element.KnownTypes.DROPPED;
+import static dev.casty.processor.read.element.KnownTypes.ENCODED_BY;
+import static dev.casty.processor.read.element.KnownTypes.REQUIRED;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.type.JdkTypes;
@@ -26,9 +30,6 @@ import javax.lang.model.type.WildcardType;
 
 /** Reads the annotations that are stored with a value: {@code @Sensitive}, {@code @Required} and {@code @Dropped}. */
 public final class MarkReader {
-    private static final ClassName REQUIRED = KnownTypes.annotation("Required");
-    private static final ClassName ENCODED_BY = KnownTypes.annotation("EncodedBy");
-    private static final ClassName DROPPED = KnownTypes.annotation("Dropped");
 
     /** The packages of Casty's own records, which never gain components. */
     private static final Set<String> CASTY_PACKAGES =
@@ -106,12 +107,7 @@ public final class MarkReader {
     /** Reads a class whose values are stored, or the actor itself. */
     void add(TypeElement type, TypeShape shape) {
         var name = ClassName.get(type);
-        var prefix = name.simpleName() + ".";
-        var onActor = Annotations.texts(actor, DROPPED)
-                .filter(each -> each.startsWith(prefix) || each.contains("." + prefix))
-                .map(each -> each.substring(each.lastIndexOf(prefix) + prefix.length()));
-        var onType = Annotations.texts(type, DROPPED);
-        dropped.put(name, Stream.concat(onType, onActor).distinct().toList());
+        addDropped(name, type);
         boolean hasComponents = shape instanceof TypeShape.Product
                 || shape instanceof TypeShape.Sum
                 || shape instanceof TypeShape.Singleton;
@@ -127,6 +123,16 @@ public final class MarkReader {
                 && !CASTY_PACKAGES.contains(name.packageName())) {
             separate.add(name);
         }
+    }
+
+    /** Reads the {@code @Dropped} names of a record or an actor. An operation's method stands for its record. */
+    void addDropped(ClassName name, Element declaration) {
+        var prefix = name.simpleName() + ".";
+        var onActor = Annotations.texts(actor, DROPPED)
+                .filter(each -> each.startsWith(prefix) || each.contains("." + prefix))
+                .map(each -> each.substring(each.lastIndexOf(prefix) + prefix.length()));
+        var onType = Annotations.texts(declaration, DROPPED);
+        dropped.put(name, Stream.concat(onType, onActor).distinct().toList());
     }
 
     TypeMarks marks() {

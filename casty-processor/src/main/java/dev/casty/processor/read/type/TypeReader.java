@@ -13,6 +13,7 @@ import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.GeneratedNames.Ambiguous;
 import dev.casty.processor.read.element.GeneratedNames.Resolved;
 import dev.casty.processor.read.element.GeneratedNames.Unknown;
@@ -98,6 +99,9 @@ public final class TypeReader {
     /** Records that generated code uses a declaration, which may be deprecated or in the unnamed package. */
     public void recordUse(Element element) {
         compilation.recordInput(element);
+        if (element instanceof TypeElement type && compilation.isOutdated(type)) {
+            markUnresolved();
+        }
         if (element instanceof TypeElement type
                 && ClassName.get(type).packageName().isEmpty()) {
             unqualifiable.add(ClassName.get(type).topLevelClassName().simpleName());
@@ -241,6 +245,8 @@ public final class TypeReader {
             }
             return switch (compilation.names().resolve(qualifiedName, packageOf(where), where)) {
                 case Resolved(var entry) -> {
+                    // A name is all that is needed of a ref or a context, but not of a record.
+                    markUnresolvedUnless(entry.role() != GeneratedNames.Role.OPERATIONS);
                     boolean isVisible = entry.visibility() == Visibility.PUBLIC
                             || entry.name().packageName().equals(packageOf(owner));
                     visibility = visibility.narrower(isVisible ? entry.visibility() : Visibility.PRIVATE);

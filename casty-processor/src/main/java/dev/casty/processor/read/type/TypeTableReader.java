@@ -31,6 +31,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
@@ -70,6 +72,7 @@ public final class TypeTableReader {
     private final Map<TypeName, KotlinType> kotlinTypes = new HashMap<>();
     private final Set<TypeElement> kotlinClasses = new LinkedHashSet<>();
     private final SortedSet<String> sensitive = new TreeSet<>();
+    private final Set<Element> arguments = new HashSet<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
 
     private record Pending(TypeMirror type, TypeUse use, Element where) {}
@@ -93,6 +96,21 @@ public final class TypeTableReader {
         var use = types.read(type, around(where));
         pending.add(new Pending(type, use, where));
         return use.name();
+    }
+
+    /** Adds the record of an operation, which the compiler may not know yet, with a component for each parameter. */
+    public void addOperation(ClassName record, ExecutableElement method, List<? extends VariableElement> parameters) {
+        var components = new ArrayList<Component>();
+        for (var each : parameters) {
+            var name = each.getSimpleName().toString();
+            var type = add(each.asType(), each);
+            components.add(new Component(
+                    name, StableNames.of(each), type, MarkReader.isSensitive(each), MarkReader.isRequired(each)));
+        }
+        arguments.addAll(parameters);
+        var custom = codecs.of(record, Optional.empty(), method);
+        shapes.put(record, custom.isPresent() ? custom.get() : new TypeShape.Product(components));
+        marks.addDropped(record, method);
     }
 
     /** ECJ can't return the package of a record component. */
@@ -132,7 +150,10 @@ public final class TypeTableReader {
     /** Values are redacted by stable name. The components of a sensitive record are added under their own names. */
     private void noteSensitive(Pending next) {
         var where = next.where();
-        if (where.getKind() != ElementKind.FIELD && where.getKind() != ElementKind.RECORD_COMPONENT) {
+        boolean isNamed = where.getKind() == ElementKind.FIELD
+                || where.getKind() == ElementKind.RECORD_COMPONENT
+                || arguments.contains(where);
+        if (!isNamed) {
             return;
         }
         boolean isOfSensitiveType = compilation.isClass(
@@ -218,9 +239,9 @@ public final class TypeTableReader {
         if (isSum(element)) {
             return new TypeShape.Sum(alternatives(type, element), SealedTypes.isAbstract(element));
         }
-        var arguments = new ArrayList<TypeName>();
-        type.getTypeArguments().forEach(each -> arguments.add(add(each, where)));
-        return new TypeShape.Plain(ClassName.get(element), arguments);
+        var typeArguments = new ArrayList<TypeName>();
+        type.getTypeArguments().forEach(each -> typeArguments.add(add(each, where)));
+        return new TypeShape.Plain(ClassName.get(element), typeArguments);
     }
 
     /** Returns empty for a class that has the shape of its Java view. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks that each behavior class is accessible, is not generic and has handlers. {@code MissingHandlerRule} checks
- * the handlers of a closed protocol.
+ * the handlers of a closed protocol, and those of operations.
  */
 public final class BehaviorClassRule implements Rule<ActorModel> {
     @Override
@@ -28,7 +28,9 @@ public final class BehaviorClassRule implements Rule<ActorModel> {
         if (!declared.typeParameters().isEmpty()) {
             violations.add(generic(declared));
         }
-        if (behavior.handlers().isEmpty() && !actor.protocol().closed()) {
+        if (behavior.handlers().isEmpty()
+                && !actor.protocol().closed()
+                && actor.operations().operations().isEmpty()) {
             violations.add(empty(declared, actor));
         }
         return violations.build();

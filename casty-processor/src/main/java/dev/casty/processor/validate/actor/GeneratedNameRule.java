@@ -8,6 +8,7 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,7 +16,11 @@ import java.util.stream.Stream;
 public final class GeneratedNameRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return check(actor.declaration(), List.of(actor.ref(), actor.context(), actor.dispatch()));
+        var names = new ArrayList<>(List.of(actor.ref(), actor.context(), actor.dispatch()));
+        if (!actor.operations().operations().isEmpty()) {
+            names.add(actor.operations().type());
+        }
+        return check(actor.declaration(), names);
     }
 
     public static Stream<Violation> check(Declaration declared, List<GeneratedName> names) {

@@ -23,7 +23,7 @@ public final class LocalMessageRule implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> check(Message message, ActorModel actor) {
-        var label = actor.formatter().label(message.name());
+        var label = actor.labelOf(message);
         return Stream.concat(
                 message.types().stream().flatMap(each -> check(label, each, message, actor)),
                 message.reply().equals(TypeName.VOID)

@@ -52,7 +52,7 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
 
     private static Optional<Violation> reply(Message message, ActorModel actor) {
         var formatter = actor.formatter();
-        var what = "the reply " + formatter.label(message.reply()) + " to " + formatter.label(message.name());
+        var what = "the reply " + formatter.label(message.reply()) + " to " + actor.labelOf(message);
         return handler(message, actor).map(each -> hidden(each.method().origin(), what, "ask", actor));
     }
 

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 public final class AmbiguousHandlerRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.allBehaviors().flatMap(AmbiguousHandlerRule::check);
+        return actor.allBehaviors().flatMap(each -> check(each, actor));
     }
 
     /** Groups messages by their competing handlers, so that each conflict is reported once. */
-    private static Stream<Violation> check(BehaviorModel behavior) {
+    private static Stream<Violation> check(BehaviorModel behavior, ActorModel actor) {
         var conflicts = new LinkedHashMap<List<Handler>, List<Message>>();
         for (var each : behavior.cases()) {
             if (each.choice() instanceof Ambiguous(var handlers) && areOfSeveralTypes(handlers)) {
@@ -37,7 +37,7 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
             }
         }
         return conflicts.entrySet().stream()
-                .map(each -> ambiguous(each.getKey(), each.getValue(), behavior.declaration()));
+                .map(each -> ambiguous(each.getKey(), each.getValue(), behavior.declaration(), actor));
     }
 
     private static boolean areOfSeveralTypes(List<Handler> handlers) {
@@ -49,7 +49,8 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
                 > 1;
     }
 
-    private static Violation ambiguous(List<Handler> handlers, List<Message> messages, Declaration holder) {
+    private static Violation ambiguous(
+            List<Handler> handlers, List<Message> messages, Declaration holder, ActorModel actor) {
         var formatter = new TypeFormatter(holder.name());
         var names = messages.stream().map(each -> formatter.label(each.name())).toList();
         var methods = handlers.stream().map(each -> each.method().label()).toList();
@@ -63,6 +64,6 @@ public final class AmbiguousHandlerRule implements Rule<ActorModel> {
                         .map(each -> each.method().label() + " takes " + formatter.label(each.messageType()))
                         .toList())
                 .help("add a handler for " + names.get(0) + " itself:")
-                .withSnippet(MethodStub.handler(holder, messages.get(0)));
+                .withSnippet(MethodStub.handler(actor, holder, messages.get(0)));
     }
 }

@@ -12,7 +12,7 @@ import dev.casty.processor.validate.rule.Rule;
 import java.util.HashMap;
 import java.util.stream.Stream;
 
-/** Checks that a behavior has at most one handler per message type. */
+/** Checks that a behavior has at most one handler per message type. {@code OperationNameRule} reports overloads. */
 public final class DuplicateHandlerRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -25,7 +25,7 @@ public final class DuplicateHandlerRule implements Rule<ActorModel> {
         var violations = Stream.<Violation>builder();
         behavior.handlers().stream().filter(Handler::hasValidMessage).forEach(each -> {
             var earlier = first.putIfAbsent(each.messageType(), each);
-            if (earlier != null) {
+            if (earlier != null && !(earlier.isOperation() && each.isOperation())) {
                 violations.add(
                         twice(Conflict.of(earlier.method(), each.method()), formatter.label(each.messageType())));
             }

@@ -31,7 +31,7 @@ public final class HandlerInProtocolRule implements Rule<ActorModel> {
 
     /** Returns whether the handler takes a valid message type that is outside the protocol. */
     static boolean isOutsideProtocol(Handler handler) {
-        return handler.acceptedMessages().isEmpty() && handler.hasValidMessage();
+        return handler.acceptedMessages().isEmpty() && handler.hasValidMessage() && !handler.isOperation();
     }
 
     private static Violation notInProtocol(Handler handler, ActorModel actor) {

@@ -5,11 +5,13 @@ import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.ContextParameterCheck;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,11 +28,28 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
 
     private static Stream<Violation> messages(Handler handler, ActorModel actor) {
         var messages = handler.messages();
-        return switch (messages.size()) {
+        var violations = switch (messages.size()) {
             case 0 -> Stream.of(none(handler, actor));
             case 1 -> noMessage(handler, actor, messages.get(0)).stream();
-            default -> Stream.of(several(handler, actor, extra(messages, actor)));
+            default -> Stream.of(several(handler, actor, extra(handler, actor)));
         };
+        return violations.map(
+                each -> mayMeanOperation(handler, actor) ? withOperationHelp(each, handler, actor) : each);
+    }
+
+    /** A closed protocol shows that the class is meant to have messages, unless the method takes nothing at all. */
+    private static boolean mayMeanOperation(Handler handler, ActorModel actor) {
+        return !actor.operations().usesMethods()
+                && !handler.method().inherited()
+                && handler.omitted() == null
+                && (!actor.protocol().closed() || handler.messages().isEmpty());
+    }
+
+    private static Violation withOperationHelp(Violation violation, Handler handler, ActorModel actor) {
+        var call = handler.method().name()
+                + handler.messages().stream().map(Parameter::name).collect(Collectors.joining(", ", "(", ")"));
+        return violation.orHelp(
+                "declare @Actor(methods = true) on " + actor.label() + ", so that callers write ref." + call);
     }
 
     private static List<Violation> noMessage(Handler handler, ActorModel actor, Parameter message) {
@@ -55,10 +74,11 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
     }
 
     /** Returns the parameter that is not in the closed protocol, or else the second: the message is usually first. */
-    private static Parameter extra(List<Parameter> messages, ActorModel actor) {
+    private static Parameter extra(Handler handler, ActorModel actor) {
         var protocol = actor.protocol();
+        var messages = handler.messages();
         return messages.stream()
-                .filter(each -> protocol.closed() && !protocol.contains(each.type()))
+                .filter(each -> handler.omitted() == null && protocol.closed() && !protocol.contains(each.type()))
                 .findFirst()
                 .orElse(messages.get(1));
     }
@@ -66,6 +86,17 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
     private static Violation several(Handler handler, ActorModel actor, Parameter extra) {
         var formatter = actor.formatter();
         var context = actor.contextClass().simpleName();
+        var omitted = handler.omitted();
+        if (omitted != null) {
+            return Violation.of(
+                            Code.SEVERAL_MESSAGES,
+                            extra.origin(),
+                            handler.method().label() + " takes " + formatter.label(extra.type()) + " " + extra.name()
+                                    + ", but its @On names " + formatter.label(TypeNames.erased(omitted.type())))
+                    .because("such a handler may take that message, " + context + " and a ReplyTo<R>")
+                    .help("change the type of " + extra.name() + " to " + formatter.label(omitted.type())
+                            + ", or remove it");
+        }
         return Violation.of(
                         Code.SEVERAL_MESSAGES,
                         extra.origin(),

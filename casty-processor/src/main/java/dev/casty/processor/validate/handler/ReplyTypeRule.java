@@ -82,19 +82,22 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
 
     private static Violation behaviorsDiffer(Handler handler, Message message, ActorModel actor) {
         var formatter = actor.formatter();
-        var name = formatter.label(message.name());
+        var name = actor.labelOf(message);
         var expected = replyLabel(message.reply(), formatter);
         var violation = Violation.about(
                 Code.REPLY_TYPES_DIFFER,
                 handler.method(),
                 "replies " + replyLabel(handler, formatter) + " to " + name + ", but elsewhere " + actor.label()
                         + " replies " + expected);
-        return definingHandler(message, actor)
+        var explained = definingHandler(message, actor)
                 .map(first -> violation.because(first.method().label() + " replies " + replyLabel(first, formatter)))
                 .orElse(violation)
                 .help(
                         "reply " + expected + " here too, because callers do not know the actor's current behavior;",
                         "to reply with one of several types, use a sealed type");
+        return handler.isOperation() && handler.reply() instanceof Reply.Acknowledgement
+                ? explained.orHelp("take a " + actor.contextClass().simpleName() + " to stash or refuse the call")
+                : explained;
     }
 
     private static String replyLabel(Handler handler, TypeFormatter formatter) {

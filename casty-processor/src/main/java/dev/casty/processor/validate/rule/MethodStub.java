@@ -1,11 +1,14 @@
 package dev.casty.processor.validate.rule;
 
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.operation.Operation;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
 
 /** Formats the method stubs that diagnostics offer for pasting into a class. */
@@ -14,12 +17,26 @@ public final class MethodStub {
 
     private MethodStub() {}
 
-    /** Returns a handler for a message, with the message's reply type. */
-    public static List<String> handler(Declaration holder, Message message) {
+    /** Returns a handler for a message or an operation, with its reply type. */
+    public static List<String> handler(ActorModel actor, Declaration holder, Message message) {
         var formatter = new TypeFormatter(holder.name());
+        var operation = message.operation();
+        var annotation = operation == null && actor.operations().usesMethods()
+                ? "@On(" + formatter.code(message.name()) + ".class)"
+                : "@On";
         var signature = formatter.code(message.reply()) + " "
-                + name(message.name().simpleName()) + "(" + formatter.code(message.type()) + " msg)";
-        return message.reply().equals(TypeName.VOID) ? of(holder, "@On", signature) : returning(holder, signature);
+                + (operation == null
+                        ? name(message.name().simpleName()) + "(" + formatter.code(message.type()) + " msg)"
+                        : operation.name() + parameters(operation, formatter));
+        return message.reply().equals(TypeName.VOID)
+                ? of(holder, annotation, signature)
+                : returning(holder, annotation, signature);
+    }
+
+    private static String parameters(Operation operation, TypeFormatter formatter) {
+        return operation.arguments().stream()
+                .map(each -> formatter.code(each.type()) + " " + each.name())
+                .collect(Collectors.joining(", ", "(", ")"));
     }
 
     /** Returns an empty {@code void} method with this signature. */
@@ -34,10 +51,10 @@ public final class MethodStub {
         return SourceVersion.isKeyword(name) ? "on" + message : name;
     }
 
-    private static List<String> returning(Declaration holder, String signature) {
+    private static List<String> returning(Declaration holder, String annotation, String signature) {
         var indent = indent(holder);
         return List.of(
-                indent + "@On",
+                indent + annotation,
                 indent + signature + " {",
                 indent + INDENT + "throw new UnsupportedOperationException(\"not implemented\");",
                 indent + "}");

@@ -1,0 +1,3 @@
+package m;
+
+record OneWay(int value) {}
