@@ -1,7 +1,6 @@
 package dev.casty.processor;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.ClassResult.OperationsFile;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
@@ -106,15 +105,31 @@ final class RoundProcessor {
         var misplaced =
                 placementValidator.validate(MisplacedAnnotationReader.read(compilation.elements(), present, round));
         var results = annotated.stream().map(each -> process(each, compilation)).toList();
-        reporter.placeWith(UnaryOperator.identity());
-        reporter.print(misplaced);
-        boolean hasErrors = !misplaced.isEmpty()
+        boolean hasErrors = reporter.hasHeldErrors()
+                || !misplaced.isEmpty()
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
         // After an error javac runs no further round. Eclipse does, and keeps the files for the next build.
-        finish(results, hasErrors && build.tool() != BuildTool.ECLIPSE, compilation);
+        boolean stopsAtError = build.tool() != BuildTool.ECLIPSE;
+        boolean holdsErrors = stopsAtError && !round.processingOver() && mayAwaitOperations(results);
+        reporter.holdErrors(holdsErrors);
+        reporter.placeWith(UnaryOperator.identity());
+        reporter.print(misplaced);
+        finish(results, hasErrors && stopsAtError && !holdsErrors, compilation);
         if (round.processingOver()) {
             classes.finish(round.errorRaised() || hasErrors, compilation);
         }
+    }
+
+    /** Returns whether the records that this round generates may complete a class, whose errors would otherwise be hidden. */
+    private boolean mayAwaitOperations(List<ClassResult> results) {
+        return results.stream().anyMatch(each -> !each.complete())
+                && results.stream().anyMatch(this::hasNewOperations);
+    }
+
+    private boolean hasNewOperations(ClassResult result) {
+        return result.operations()
+                .filter(each -> each.isComplete() && !generatedOperations.contains(each.name()))
+                .isPresent();
     }
 
     /** Returns the classes to process in this round, and registers the names that they generate. */
@@ -193,10 +208,9 @@ final class RoundProcessor {
                 .findFirst()
                 .ifPresent(each ->
                         output.beforeSaga(each.declaration(), Sagas.actorName(each.type()), !replaced.isEmpty()));
-        int known = generatedOperations.size();
-        results.forEach(
-                each -> each.operations().filter(OperationsFile::isComplete).ifPresent(file -> emit(file, each)));
-        boolean addsTypes = generatedOperations.size() > known || !sagas.isEmpty() || output.isDelayed();
+        var withOperations = results.stream().filter(this::hasNewOperations).toList();
+        withOperations.forEach(this::emitOperations);
+        boolean addsTypes = !withOperations.isEmpty() || !sagas.isEmpty() || output.isDelayed();
         for (var each : results) {
             if (each.complete() || isLast || before.contains(each.name()) && !addsTypes) {
                 emit(each, isLast, compilation);
@@ -214,7 +228,7 @@ final class RoundProcessor {
     private void emit(ClassResult result, boolean isLast, Compilation compilation) {
         reporter.placeWith(placementFor(result.type(), compilation));
         reporter.print(result.violations());
-        result.operations().ifPresent(each -> emit(each, result));
+        emitOperations(result);
         (isLast ? result.filesAfterError() : result.files())
                 .get()
                 .forEach(file -> output.write(file, result.declaration()));
@@ -223,10 +237,10 @@ final class RoundProcessor {
         output.write(result.type(), () -> build.dependOn(result.type(), read, isComplete, compilation));
     }
 
-    private void emit(OperationsFile operations, ClassResult owner) {
-        if (generatedOperations.add(operations.name())) {
-            output.write(operations.file(), owner.declaration());
-            output.write(null, () -> writtenOperations.add(operations.name()));
-        }
+    private void emitOperations(ClassResult result) {
+        result.operations().filter(each -> generatedOperations.add(each.name())).ifPresent(each -> {
+            output.write(each.file(), result.declaration());
+            output.write(null, () -> writtenOperations.add(each.name()));
+        });
     }
 }

@@ -1,8 +1,10 @@
 package dev.casty.processor.report;
 
 import dev.casty.processor.model.declaration.Origin;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import javax.annotation.processing.Messager;
@@ -18,6 +20,11 @@ public final class Reporter {
 
     private UnaryOperator<Origin> placement = UnaryOperator.identity();
 
+    /** Prints the errors that are being held back. */
+    private final List<Runnable> held = new ArrayList<>();
+
+    private boolean isHolding;
+
     public Reporter(Messager messager) {
         this.messager = messager;
     }
@@ -25,6 +32,19 @@ public final class Reporter {
     /** Sets the function that chooses the position of each later error and warning. */
     public void placeWith(UnaryOperator<Origin> placement) {
         this.placement = placement;
+    }
+
+    /** Starts to hold back errors, or stops and prints them. */
+    public void holdErrors(boolean holds) {
+        isHolding = holds;
+        if (!holds) {
+            held.forEach(Runnable::run);
+            held.clear();
+        }
+    }
+
+    public boolean hasHeldErrors() {
+        return !held.isEmpty();
     }
 
     /** Prints each violation as an error. */
@@ -45,8 +65,13 @@ public final class Reporter {
 
     private void print(Kind kind, Violation violation) {
         var origin = placement.apply(violation.origin());
-        messager.printMessage(
+        Runnable printing = () -> messager.printMessage(
                 kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
+        if (isHolding && kind == Kind.ERROR) {
+            held.add(printing);
+        } else {
+            printing.run();
+        }
     }
 
     /** Prints a violation as a note. It gets no position, because tools would show it as a problem there. */

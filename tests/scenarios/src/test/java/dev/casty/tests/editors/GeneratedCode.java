@@ -28,7 +28,7 @@ record GeneratedCode(Map<String, List<String>> files) {
     /** Strings and arguments with their order, the names in the generated application, and the members of its actors. */
     private static final Pattern WORD = Pattern.compile(STRING + "(?:(?:, | -> )" + STRING + ")*"
             + "|(?<=\\d)\\([^()]*part[^()]*\\)|\\{row\\..*}"
-            + "|\\b[A-Z]?[a-z]+\\d+(?:Ref)?\\b|\\b(?:actor|receiver)\\.\\w+");
+            + "|\\b[A-Z]?[a-z]+\\d+(?:Ref)?\\b|\\b(?:actor|receiver)\\.\\w+|keepsSensitive");
 
     /** Only a build that can compile some files alone has these. */
     private static final Pattern FOR_THE_BUILD = Pattern.compile(".*(\\$\\$\\w+|Pending|_Reference|_Codec)\\.java");

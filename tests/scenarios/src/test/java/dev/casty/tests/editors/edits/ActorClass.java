@@ -15,6 +15,15 @@ final class ActorClass extends Declared {
     final List<ValueClass> fields = new ArrayList<>();
     final boolean isClosed;
     boolean isDurable;
+    boolean usesMethods;
+
+    /** Whether its behaviors have a fallback instead of repeating the operations. */
+    boolean hasFallbacks;
+
+    /** The message of another actor whose result it handles while it is durable. */
+    @Nullable
+    MessageClass called;
+
     String keyPrefix;
 
     /** The class that every handler calls. */
@@ -35,15 +44,21 @@ final class ActorClass extends Declared {
         return file.use(place, name + "Ref");
     }
 
+    String operationsIn(SourceText file) {
+        return file.use(place, name + "Op");
+    }
+
     @Override
     String source(SourceText file) {
         var members = new ArrayList<String>();
-        if (isClosed) {
-            members.add(accepted().stream()
+        var records = accepted().stream().filter(each -> !each.isOperation()).toList();
+        boolean hasProtocol = isClosed && !records.isEmpty();
+        if (hasProtocol) {
+            members.add(records.stream()
                     .map(each -> each.in(file))
                     .collect(joining(", ", "public sealed interface Message permits ", " {}")));
         }
-        accepted().stream().filter(each -> each.isNested).forEach(each -> members.add(each.source(file)));
+        records.stream().filter(each -> each.isNested).forEach(each -> members.add(each.source(file)));
         IntStream.range(0, fields.size())
                 .filter(each -> fields.get(each).exists())
                 .forEach(each -> members.add(fields.get(each).in(file) + " field" + each + ";"));
@@ -53,25 +68,47 @@ final class ActorClass extends Declared {
             members.add("@View Row row() { return new Row(1, 2); }");
         }
         for (var message : accepted()) {
-            IntStream.range(0, message.handlerCount)
-                    .forEach(copy -> members.add(handler(message, message.handler + "Again".repeat(copy), file)));
+            IntStream.range(0, message.handlerCount).forEach(copy -> members.add(handler(message, copy, file)));
         }
-        behaviors.forEach(each -> members.add(SourceText.block(
-                "final class " + each + " implements dev.casty.Behavior",
-                accepted().stream().map(message -> handler(message, message.handler, file)))));
-        var annotations = Stream.of(
-                isClosed ? "@Actor(" + name + ".Message.class)" : "@Actor",
-                isDurable ? "@Durable" : "",
-                "@Keyed(\"" + keyPrefix + "\")");
+        if (isDurable && called != null && called.exists()) {
+            members.add("@OnResult(%s.class) void answered(%s call, dev.casty.Result<%s> result) {}"
+                    .formatted(
+                            called.actor.in(file), called.in(file), called.reply.equals("void") ? "Void" : "Integer"));
+        }
+        behaviors.forEach(each -> members.add(behavior(each, file)));
+        var elements = Stream.of(
+                        hasProtocol ? "value = " + name + ".Message.class" : "", usesMethods ? "methods = true" : "")
+                .filter(each -> !each.isEmpty())
+                .collect(joining(", "));
+        var annotations =
+                Stream.of("@Actor(" + elements + ")", isDurable ? "@Durable" : "", "@Keyed(\"" + keyPrefix + "\")");
         return SourceText.block(annotations.collect(joining(" ")) + "\npublic final class " + name, members.stream());
     }
 
-    /** Only the handlers of a closed protocol take the context, so that some actors never name a generated class. */
-    private String handler(MessageClass message, String method, SourceText file) {
-        var context = isClosed ? ", " + name + "Context ctx" : "";
+    private String behavior(String behavior, SourceText file) {
+        var handlers = accepted().stream()
+                .map(each -> hasFallbacks && each.isOperation()
+                        ? "@On(" + name + "Op.class) void other() {}"
+                        : handler(each, 0, file))
+                .distinct();
+        return SourceText.block("final class " + behavior + " implements dev.casty.Behavior", handlers);
+    }
+
+    /**
+     * Only the handlers of a closed protocol take the context, so that some actors never name a generated class. A copy
+     * of an operation overloads it.
+     */
+    private String handler(MessageClass message, int copy, SourceText file) {
+        var parameters = Stream.of(
+                        message.isOperation() ? message.parameters(file) : Stream.of(message.in(file) + " message"),
+                        Stream.of(name + "Context ctx").filter(any -> isClosed),
+                        Stream.of("int again").filter(any -> message.isOperation() && copy > 0))
+                .flatMap(each -> each)
+                .collect(joining(", "));
+        var annotation = usesMethods && !message.isOperation() ? "@On(" + message.in(file) + ".class)" : "@On";
+        var method = message.handler + (message.isOperation() ? "" : "Again".repeat(copy));
         var call = rule != null && rule.exists() ? rule.in(file) + ".check(); " : "";
         var result = message.reply.equals("void") ? "" : "return 1; ";
-        return "@On " + message.reply + " " + method + "(" + message.in(file) + " message" + context + ") { " + call
-                + result + "}";
+        return annotation + " public " + message.reply + " " + method + "(" + parameters + ") { " + call + result + "}";
     }
 }

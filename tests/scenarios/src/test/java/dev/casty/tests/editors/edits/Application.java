@@ -55,6 +55,11 @@ final class Application {
         return any(kind, each -> each != user && !(each instanceof MessageClass) && user.place.mayUse(each.place));
     }
 
+    /** Returns a message that a class may send. */
+    Optional<MessageClass> anyMessageFor(Declared user) {
+        return any(MessageClass.class, each -> user.place.mayUse(each.place));
+    }
+
     /**
      * No build tool compiles an actor again because a package of another module has gained a class that nothing in the
      * actor's module names. The manual tells users to declare such an exception.

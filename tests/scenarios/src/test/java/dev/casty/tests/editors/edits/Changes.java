@@ -14,6 +14,7 @@ record Changes(Application app) {
         List<Supplier<Optional<String>>> additions =
                 List.of(this::addException, this::addRule, this::addValue, this::addActor);
         additions.forEach(each -> List.of(1, 2, 3).forEach(any -> each.get()));
+        changeRule();
         addUnion();
         addSaga();
         app.isBuilt = true;
@@ -34,6 +35,9 @@ record Changes(Application app) {
                 this::changeValue,
                 this::changeMessage,
                 this::changeMessage,
+                this::changeArguments,
+                this::changeArguments,
+                this::changeStyle,
                 this::changeActor,
                 this::changeActor,
                 this::changeSaga,
@@ -66,9 +70,15 @@ record Changes(Application app) {
     private Optional<String> addActor() {
         var actor = new ActorClass(app.newName("Actor"), app.anyPlace(), app.random.nextBoolean(), app.newName("key"));
         actor.isDurable = app.random.nextInt(4) > 0;
+        actor.usesMethods = app.random.nextInt(3) > 0;
+        actor.hasFallbacks = app.random.nextBoolean();
+        actor.called = app.random.nextInt(3) == 0 ? app.anyMessageFor(actor).orElse(null) : null;
         app.anyFor(actor, ValueClass.class).ifPresent(actor.fields::add);
         actor.rule = app.anyFor(actor, RuleClass.class).orElse(null);
         addMessage(actor);
+        if (app.random.nextInt(3) == 0) {
+            actor.behaviors.add(app.newName("Phase"));
+        }
         return added(actor);
     }
 
@@ -78,6 +88,7 @@ record Changes(Application app) {
 
     private Optional<String> addMessage(ActorClass actor) {
         var message = new MessageClass(app.newName("Message"), app.newName("handle"), actor, app.random.nextBoolean());
+        message.prefersMethod = app.random.nextInt(4) > 0;
         addComponent(message);
         actor.messages.add(message);
         return added(message);
@@ -125,13 +136,15 @@ record Changes(Application app) {
     }
 
     private void addComponent(ValueClass value) {
-        Optional<? extends Declared> type = switch (app.random.nextInt(4)) {
+        Optional<? extends Declared> type = switch (app.random.nextInt(5)) {
             case 0 -> Optional.empty();
             case 1 -> app.anyFor(value, ActorClass.class);
+            case 2 -> app.anyMessageFor(value);
             default -> app.anyFor(value, ValueClass.class);
         };
         // At the front, because Eclipse sorts some members by name.
-        value.components.addFirst(new Component(app.newName("part"), type.orElse(null), app.random.nextInt(4) == 0));
+        value.components.addFirst(
+                new Component(app.newName("part"), type.orElse(null), app.random.nextInt(4) == 0, ""));
     }
 
     private Optional<String> changeMessage() {
@@ -144,14 +157,38 @@ record Changes(Application app) {
         });
     }
 
+    /** Changes the parameters of an operation, also in ways that leave the signature of its method as it is. */
+    private Optional<String> changeArguments() {
+        return app.any(MessageClass.class, each -> each.isOperation() && !each.components.isEmpty())
+                .map(operation -> {
+                    var old = operation.components.getFirst();
+                    var name = app.newName("part");
+                    switch (app.random.nextInt(4)) {
+                        case 0 -> addComponent(operation);
+                        case 1 -> operation.components.set(0, old.with(name, ""));
+                        case 2 -> operation.components.set(0, old.with(name, "@StableName(\"" + old.name() + "\") "));
+                        default -> operation.components.set(0, old.with(old.name(), "@Sensitive "));
+                    }
+                    return "change the arguments of " + operation.actor + "." + operation.handler;
+                });
+    }
+
+    /** Converts an actor or one message between records and methods. */
+    private Optional<String> changeStyle() {
+        return app.random.nextBoolean()
+                ? change(ActorClass.class, actor -> actor.usesMethods = !actor.usesMethods)
+                : change(MessageClass.class, message -> message.prefersMethod = !message.prefersMethod);
+    }
+
     private Optional<String> changeActor() {
         return change(ActorClass.class, actor -> {
-            switch (app.random.nextInt(6)) {
+            switch (app.random.nextInt(7)) {
                 case 0 -> actor.behaviors.add(app.newName("Phase"));
                 case 1 -> removeAny(actor.behaviors);
                 case 2 -> actor.behaviors.replaceAll(any -> app.newName("Phase"));
                 case 3 -> app.anyFor(actor, ValueClass.class).ifPresent(actor.fields::add);
                 case 4 -> actor.isDurable = !actor.isDurable;
+                case 5 -> actor.called = app.anyMessageFor(actor).orElse(null);
                 default -> actor.rule = app.anyFor(actor, RuleClass.class).orElse(null);
             }
         });
@@ -175,6 +212,7 @@ record Changes(Application app) {
 
     private void rewire(RuleClass rule) {
         rule.thrown = app.anyFor(rule, ExceptionClass.class).orElse(null);
+        rule.asked = app.anyMessageFor(rule).orElse(null);
         rule.next = app.random.nextBoolean() ? app.anyFor(rule, RuleClass.class).orElse(null) : null;
     }
 

@@ -1,9 +1,15 @@
 package dev.casty.tests.editors.edits;
 
-/** A message record, which is nested in its actor or has its own file. */
+import static java.util.stream.Collectors.joining;
+
+/** A message record, which is nested in its actor or has its own file, or an operation with its generated record. */
 final class MessageClass extends ValueClass {
     final ActorClass actor;
     boolean isNested;
+
+    /** Whether it is an operation while its actor has methods. */
+    boolean prefersMethod;
+
     String handler;
     String reply = "void";
 
@@ -17,9 +23,21 @@ final class MessageClass extends ValueClass {
         this.isNested = isNested;
     }
 
+    boolean isOperation() {
+        return prefersMethod && actor.usesMethods;
+    }
+
+    /** Returns a call through a ref. */
+    String call(String ref, SourceText file) {
+        var arguments = parameters(file).map(any -> "null").collect(joining(", "));
+        return isOperation()
+                ? ref + "." + handler + "(" + arguments + ")"
+                : ref + ".ask(new " + in(file) + "(" + arguments + "))";
+    }
+
     @Override
     boolean isTopLevel() {
-        return !isNested;
+        return !isNested && !isOperation();
     }
 
     @Override
@@ -29,6 +47,9 @@ final class MessageClass extends ValueClass {
 
     @Override
     String in(SourceText file) {
+        if (isOperation()) {
+            return actor.operationsIn(file) + "." + Character.toUpperCase(handler.charAt(0)) + handler.substring(1);
+        }
         return isNested ? actor.in(file) + "." + name : super.in(file);
     }
 

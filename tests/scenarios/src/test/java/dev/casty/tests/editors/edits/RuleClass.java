@@ -11,6 +11,10 @@ final class RuleClass extends Declared {
     @Nullable
     RuleClass next;
 
+    /** The message that a further method asks. */
+    @Nullable
+    MessageClass asked;
+
     RuleClass(String name, Place place) {
         super(name, place);
     }
@@ -21,7 +25,11 @@ final class RuleClass extends Declared {
         var failure = thrown != null && thrown.exists()
                 ? "if (System.nanoTime() == 0) throw new " + thrown.in(file) + "(\"no\"); "
                 : "";
+        var asking = Stream.ofNullable(asked)
+                .filter(Declared::exists)
+                .map(each -> "static void ask(" + each.actor.refIn(file) + " ref) { " + each.call("ref", file) + "; }");
         return SourceText.block(
-                "public final class " + name, Stream.of("public static void check() { " + call + failure + "}"));
+                "public final class " + name,
+                Stream.concat(Stream.of("public static void check() { " + call + failure + "}"), asking));
     }
 }

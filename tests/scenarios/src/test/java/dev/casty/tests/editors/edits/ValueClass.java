@@ -18,8 +18,15 @@ class ValueClass extends Declared {
     /** A component that makes the record unserializable or unresolved, or an empty string. */
     String mistake = "";
 
-    /** @param type a value, an actor that stands for its ref, or null for a string */
-    record Component(String name, @Nullable Declared type, boolean isList) {
+    /**
+     * @param type a value, an actor that stands for its ref, a message that stands for its recipient, or null for a string
+     * @param annotation source code, or an empty string
+     */
+    record Component(String name, @Nullable Declared type, boolean isList, String annotation) {
+        Component with(String otherName, String otherAnnotation) {
+            return new Component(otherName, type, isList, otherAnnotation);
+        }
+
         boolean exists() {
             return type == null || type.exists();
         }
@@ -28,15 +35,23 @@ class ValueClass extends Declared {
             var element = switch (type) {
                 case null -> "String";
                 case ActorClass actor -> actor.refIn(file);
+                case MessageClass message -> "dev.casty.Recipient<" + message.in(file) + ">";
                 default -> type.in(file);
             };
-            return (isList ? "java.util.List<" + element + ">" : element) + " " + name;
+            return annotation + (isList ? "java.util.List<" + element + ">" : element) + " " + name;
         }
     }
 
     ValueClass(String name, Place place, boolean isEnum) {
         super(name, place);
         this.isEnum = isEnum;
+    }
+
+    /** Returns the declarations of the components. */
+    Stream<String> parameters(SourceText file) {
+        return Stream.concat(
+                components.stream().filter(Component::exists).map(each -> each.in(file)),
+                Stream.of(mistake).filter(each -> !each.isEmpty()));
     }
 
     String supertypes(SourceText file) {
@@ -52,10 +67,7 @@ class ValueClass extends Declared {
                     .collect(joining("", "", "NONE;"));
             return SourceText.block("public enum " + name, Stream.concat(Stream.of(constants), members));
         }
-        var header = Stream.concat(
-                        components.stream().filter(Component::exists).map(each -> each.in(file)),
-                        Stream.of(mistake).filter(each -> !each.isEmpty()))
-                .collect(joining(", ", "public record " + name + "(", ")"));
+        var header = parameters(file).collect(joining(", ", "public record " + name + "(", ")"));
         return SourceText.block(header + supertypes(file), members);
     }
 }
