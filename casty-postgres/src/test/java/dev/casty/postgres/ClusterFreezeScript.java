@@ -2,9 +2,11 @@ package dev.casty.postgres;
 
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.HashRing;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.postgres.Freezer.Fault;
@@ -12,7 +14,7 @@ import dev.casty.runtime.actor.host.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Two nodes of a cluster. The peer returns the subject's shards once that has resumed, so there are no offers. */
 final class ClusterFreezeScript extends FreezeScript {
@@ -74,10 +76,28 @@ final class ClusterFreezeScript extends FreezeScript {
         sign(moving, subject);
     }
 
+    /**
+     * Selects the actor by its placement. After a join or a freeze, a node also hosts actors that it is about to hand
+     * over, and those never return to it.
+     */
     @Override
     GuestbookOracle bookOn(ActorSystem host, String description) {
-        var book = new AtomicReference<GuestbookOracle>();
-        retry(() -> book.updateAndGet(last -> newBook(description)).isHostedBy(host));
-        return book.get();
+        var ring = new HashRing();
+        List.of(subject, peer).forEach(each -> ring.addNode(nameOnRing(each)));
+        var book = Stream.generate(() -> newBook(description))
+                .filter(each -> ring.nodeOf(shardOf(each)).orElseThrow().equals(nameOnRing(host)))
+                .findFirst()
+                .orElseThrow();
+        retry(() -> book.isHostedBy(host));
+        return book;
+    }
+
+    /** With a shared journal, a node's uid is its storage ID. */
+    private static String nameOnRing(ActorSystem node) {
+        return Long.toHexString(((DefaultClusterSystem) node).node().self().uid());
+    }
+
+    private static String shardOf(GuestbookOracle book) {
+        return ShardedName.ofShared(book.name()).shard().toString();
     }
 }

@@ -70,7 +70,7 @@ abstract class FreezeScript implements AutoCloseable {
 
     abstract List<Step> steps();
 
-    /** Returns an unused actor that this system hosts. */
+    /** Returns an unused actor that this system hosts whenever both processes are running. */
     abstract GuestbookOracle bookOn(ActorSystem host, String description);
 
     /** Returns the values of {@link FreezePoint#isOfferedBack} that the protocol has. */

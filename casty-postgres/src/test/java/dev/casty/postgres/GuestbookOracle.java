@@ -24,6 +24,10 @@ final class GuestbookOracle {
         this.description = description;
     }
 
+    String name() {
+        return GuestbookDispatch.TYPE.key().name().number(number).build();
+    }
+
     /** Signs once, and throws the failure of the request. */
     void sign(ActorSystem system) {
         check(system, book -> book.ask(new Guestbook.Sign(lastSignature.incrementAndGet())));
