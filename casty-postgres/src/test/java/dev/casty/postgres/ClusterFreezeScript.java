@@ -58,11 +58,11 @@ final class ClusterFreezeScript extends FreezeScript {
         steps.add(new Step("confirm a renewal", this::breakRenewal, this::idle));
         steps.add(new Step("yield", this::evictPeer, () -> {
             peerFreezer.thaw();
-            retry(() -> moving.isHostedBy(peer));
+            awaitHost(moving, peer);
         }));
         steps.add(new Step("resume", this::evictSubject, () -> {
             subjectFreezer.thaw();
-            retry(() -> ofPeer.isHostedBy(subject));
+            awaitHost(ofPeer, subject);
         }));
         return steps;
     }
@@ -88,8 +88,12 @@ final class ClusterFreezeScript extends FreezeScript {
                 .filter(each -> ring.nodeOf(shardOf(each)).orElseThrow().equals(nameOnRing(host)))
                 .findFirst()
                 .orElseThrow();
-        retry(() -> book.isHostedBy(host));
+        awaitHost(book, host);
         return book;
+    }
+
+    private void awaitHost(GuestbookOracle book, ActorSystem host) {
+        retry((host == peer ? "the peer" : "the subject") + " hosts " + book, () -> book.isHostedBy(host));
     }
 
     /** With a shared journal, a node's uid is its storage ID. */

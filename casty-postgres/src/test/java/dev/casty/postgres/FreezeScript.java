@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 
@@ -111,13 +114,13 @@ abstract class FreezeScript implements AutoCloseable {
             var step = prepare(point.step(), point.toString());
             var trap = subjectFreezer.freezeAt(point.statement()::equals, point.fault());
             var action = inBackground(step.action());
-            join(CompletableFuture.anyOf(trap.sprung(), action));
+            join("the step, up to the statement", CompletableFuture.anyOf(trap.sprung(), action));
             boolean isReached = !subjectFreezer.remove(trap);
             if (isReached) {
-                join(trap.sprung());
+                join("the statement", trap.sprung());
                 writeDuringFreeze(point);
             }
-            join(action);
+            join("the rest of the step", action);
             finish();
             if (isReached) {
                 return true;
@@ -150,12 +153,12 @@ abstract class FreezeScript implements AutoCloseable {
         List.of(ofSubject, ofBoth, moving).forEach(each -> requests.add(askSubject(each::sign)));
         List.of(ofPeer, ofBoth, moving).forEach(each -> sign(each, peer));
         books().forEach(each -> requests.add(askSubject(each::read)));
-        join(minimum);
+        join("the freeze", minimum);
         if (point.isOfferedBack()) {
             offerBack();
         }
         subjectFreezer.thaw();
-        requests.forEach(FreezeScript::join);
+        requests.forEach(each -> join("a request to the subject", each));
         peerFreezer.thaw();
     }
 
@@ -204,7 +207,8 @@ abstract class FreezeScript implements AutoCloseable {
     void idle() {
         outlastLease();
         long before = subjectFreezer.statements();
-        waiting().until(() -> subjectFreezer.statements() >= before + IDLE_STATEMENTS);
+        waiting("the subject sends its periodic statements")
+                .until(() -> subjectFreezer.statements() >= before + IDLE_STATEMENTS);
     }
 
     private void outlastLease() {
@@ -245,26 +249,27 @@ abstract class FreezeScript implements AutoCloseable {
     }
 
     static void sign(GuestbookOracle book, ActorSystem system) {
-        retry(() -> {
+        retry(system.name() + " signs " + book, () -> {
             book.sign(system);
             return true;
         });
     }
 
     private static void read(GuestbookOracle book, ActorSystem system) {
-        retry(() -> {
+        retry(system.name() + " reads " + book, () -> {
             book.read(system);
             return true;
         });
     }
 
     /** Repeats a request while it fails or returns false. A wrong reply is an error, and ends the wait. */
-    static void retry(Callable<Boolean> request) {
-        waiting().ignoreExceptionsInstanceOf(RuntimeException.class).until(request);
+    static void retry(String goal, Callable<Boolean> request) {
+        waiting(goal).ignoreExceptionsInstanceOf(RuntimeException.class).until(request);
     }
 
-    static ConditionFactory waiting() {
-        return await().atMost(LIMIT)
+    static ConditionFactory waiting(String goal) {
+        return await(goal)
+                .atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
                 .pollInSameThread()
@@ -275,8 +280,17 @@ abstract class FreezeScript implements AutoCloseable {
         return CompletableFuture.runAsync(task, Thread.ofPlatform().daemon()::start);
     }
 
-    private static void join(CompletableFuture<?> task) {
-        task.copy().orTimeout(2 * LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    private static void join(String name, CompletableFuture<?> task) {
+        var limit = LIMIT.multipliedBy(2);
+        try {
+            task.get(limit.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new AssertionError("waited " + limit.toMinutes() + " minutes for " + name, e);
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.casty.postgres;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.casty.postgres.FreezeScript.Step;
 import dev.casty.postgres.Freezer.Fault;
 import java.util.ArrayList;
@@ -9,12 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Discovers and runs the points of a {@link FreezeScript}. A run mostly waits, so several pairs of processes run at once. */
 final class FreezeSweep implements AutoCloseable {
@@ -39,7 +44,10 @@ final class FreezeSweep implements AutoCloseable {
                 .filter(each -> each.isIdle() || names.contains(each.name()))
                 .toList();
         Map<String, Set<String>> sent = new ConcurrentHashMap<>();
-        forEach(steps.stream().map(Step::name).toList(), (script, step) -> sent.put(step, script.discover(step)));
+        forEach(
+                steps.stream().map(Step::name).toList(),
+                step -> "the discovery of " + step,
+                (script, step) -> sent.put(step, script.discover(step)));
         var periodic = steps.stream()
                 .filter(Step::isIdle)
                 .flatMap(each -> sent.get(each.name()).stream())
@@ -65,45 +73,62 @@ final class FreezeSweep implements AutoCloseable {
     /** Runs the points, checks the database afterward, and returns the points whose statement was not sent again. */
     List<FreezePoint> run(List<FreezePoint> points) {
         var missed = new ConcurrentLinkedQueue<FreezePoint>();
-        forEach(points, (script, point) -> {
+        forEach(points, FreezePoint::toString, (script, point) -> {
             boolean isReached = script.run(point);
             System.out.println((isReached ? "passed " : "not reached ") + point);
             if (!isReached) {
                 missed.add(point);
             }
         });
-        try (var threads = Executors.newFixedThreadPool(pairs)) {
-            unused.stream()
-                    .map(each -> CompletableFuture.runAsync(each::audit, threads))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        }
+        runAll(List.copyOf(unused), each -> "the audit of " + each.sql.schema(), FreezeScript::audit);
         return List.copyOf(missed);
     }
 
     /** Continues after a failure with a new pair, so that one sweep shows all failing points. */
-    private <T> void forEach(List<T> items, BiConsumer<FreezeScript, T> work) {
+    private <T> void forEach(List<T> items, Function<T, String> name, BiConsumer<FreezeScript, T> work) {
+        runAll(items, name, each -> {
+            var script = Objects.requireNonNullElseGet(unused.poll(), scripts);
+            try {
+                work.accept(script, each);
+                unused.add(script);
+            } catch (RuntimeException | Error e) {
+                try (script) {
+                    throw e;
+                }
+            }
+        });
+    }
+
+    /** Reports all failures in one line, because the summary of a build shows no causes and no further lines. */
+    private <T> void runAll(List<T> items, Function<T, String> name, Consumer<T> work) {
         var failures = new ConcurrentLinkedQueue<AssertionError>();
         try (var threads = Executors.newFixedThreadPool(pairs)) {
             for (var each : items) {
                 threads.execute(() -> {
-                    var script = Objects.requireNonNullElseGet(unused.poll(), scripts);
                     try {
-                        work.accept(script, each);
-                        unused.add(script);
+                        work.accept(each);
                     } catch (RuntimeException | Error e) {
-                        System.out.println("failed " + each + ": " + e);
-                        failures.add(new AssertionError(each + ": " + e, e));
-                        script.close();
+                        var failure = new AssertionError("[" + name.apply(each) + "] " + describe(e), e);
+                        System.out.println("failed " + failure.getMessage());
+                        failures.add(failure);
                     }
                 });
             }
         }
         if (!failures.isEmpty()) {
-            var all = new AssertionError(failures.size() + " of " + items.size() + " runs failed", failures.remove());
+            var summary = failures.size() + " of " + items.size() + " runs failed: "
+                    + failures.stream().map(Throwable::getMessage).collect(joining("; "));
+            var all = new AssertionError(summary, failures.remove());
             failures.forEach(all::addSuppressed);
             throw all;
         }
+    }
+
+    private static String describe(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(each -> !(each instanceof CompletionException))
+                .map(each -> each.toString().strip().replaceAll("\\s+", " "))
+                .collect(joining(", caused by "));
     }
 
     @Override

@@ -61,7 +61,9 @@ class FreezeTest {
                     first(all, "write: .*WriterSession.write.*", Fault.LOST_REQUEST),
                     first(all, "repeat a batch: Handover.renew.* BEGIN.*", Fault.NONE));
 
-            assertThat(sweep.run(points)).as("points that were not reached").isEmpty();
+            var missed = sweep.run(points);
+
+            assertThat(missed).as("points that were not reached: %s", missed).isEmpty();
         }
     }
 
@@ -98,7 +100,9 @@ class FreezeTest {
                 System.out.println(points.size() - missed.size() + " freeze points passed, and " + missed.size()
                         + " were not reached");
                 if (RUNS_ALL) {
-                    assertThat(missed).as("points that were not reached").hasSizeLessThanOrEqualTo(points.size() / 4);
+                    assertThat(missed)
+                            .as("points that were not reached: %s", missed)
+                            .hasSizeLessThanOrEqualTo(points.size() / 4);
                 }
             }
         });

@@ -48,4 +48,9 @@ final class GuestbookOracle {
         assertThat(reply).as(description).containsAll(expected).doesNotHaveDuplicates();
         confirmed.addAll(reply);
     }
+
+    @Override
+    public String toString() {
+        return description;
+    }
 }

@@ -63,7 +63,8 @@ final class HandoverFreezeScript extends FreezeScript {
         var heartbeat = "UPDATE $.casty_writer SET seen_at = now(), session = 1, backend = NULL WHERE id = (SELECT id "
                 + INSTANCES + " AND holder <> '" + peerHolder + "' ORDER BY seen_at DESC LIMIT 1) RETURNING id";
         var isWaiting = peerFreezer.freezeAt(name -> name.contains("WriterLease.isOffered"), Fault.NONE);
-        waiting().until(() -> isWaiting.sprung().isDone() || sql.run(heartbeat).isEmpty());
+        waiting("the peer offers the lease back")
+                .until(() -> isWaiting.sprung().isDone() || sql.run(heartbeat).isEmpty());
         if (!peerFreezer.remove(isWaiting)) {
             isWaiting.sprung().join();
         }
