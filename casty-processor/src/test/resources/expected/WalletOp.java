@@ -1,6 +1,5 @@
 package m;
 
-import dev.casty.annotation.Sensitive;
 import dev.casty.annotation.StableName;
 import dev.casty.spi.Generated;
 import dev.casty.spi.Operation;
@@ -14,7 +13,7 @@ public sealed interface WalletOp extends Operation<Wallet> permits WalletOp.Depo
      * A call of {@link Wallet#deposit}.
      */
     @StableName("m.Wallet$Deposit")
-    record Deposit(long cents, @Sensitive String card) implements WalletOp {
+    record Deposit(long cents, String card) implements WalletOp {
         @Override
         public String toString() {
             return "Wallet.deposit(cents=" + this.cents + ", card=<redacted>)";

@@ -79,7 +79,7 @@ final class RoundProcessor {
         files = new SourceFiles(elements, new SourceLocator(elements, new BuildFolders(environment.getFiler())));
         names = new GeneratedNames(files);
         output = new RoundOutput(environment, build);
-        reporter = new Reporter(environment.getMessager());
+        reporter = new Reporter(environment.getMessager(), elements);
         defaults = DefaultsOption.read(environment);
         classes = new ClassProcessor(environment, reporter, defaults);
     }

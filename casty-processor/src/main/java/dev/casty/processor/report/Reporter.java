@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import javax.annotation.processing.Messager;
+import javax.lang.model.util.Elements;
 import javax.tools.Diagnostic.Kind;
 
 /**
@@ -16,6 +17,7 @@ import javax.tools.Diagnostic.Kind;
  */
 public final class Reporter {
     private final Messager messager;
+    private final Elements elements;
     private final Set<Printed> printed = new HashSet<>();
 
     private UnaryOperator<Origin> placement = UnaryOperator.identity();
@@ -25,8 +27,9 @@ public final class Reporter {
 
     private boolean isHolding;
 
-    public Reporter(Messager messager) {
+    public Reporter(Messager messager, Elements elements) {
         this.messager = messager;
+        this.elements = elements;
     }
 
     /** Sets the function that chooses the position of each later error and warning. */
@@ -65,13 +68,17 @@ public final class Reporter {
 
     private void print(Kind kind, Violation violation) {
         var origin = placement.apply(violation.origin());
-        Runnable printing = () -> messager.printMessage(
-                kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
         if (isHolding && kind == Kind.ERROR) {
-            held.add(printing);
+            var bookmark = new Bookmark(origin, elements);
+            held.add(() -> print(kind, violation, bookmark.find()));
         } else {
-            printing.run();
+            print(kind, violation, origin);
         }
+    }
+
+    private void print(Kind kind, Violation violation, Origin origin) {
+        messager.printMessage(
+                kind, DiagnosticFormatter.of(violation), origin.element(), origin.annotation(), origin.value());
     }
 
     /** Prints a violation as a note. It gets no position, because tools would show it as a problem there. */

@@ -4,7 +4,6 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.GeneratedFile;
@@ -32,7 +31,6 @@ public final class OperationRecordsWriter {
                 .addJavadoc(
                         "The operations of {@link $T} as messages, for timers, reminders, calls and fakes.\n",
                         actor.name())
-                .addAnnotations(operations.annotations())
                 .addModifiers(Modifier.SEALED)
                 .addSuperinterface(ParameterizedTypeName.get(OPERATION, actor.name()));
         // Without a permits clause, ECJ would list the records in an order of its own.
@@ -52,14 +50,10 @@ public final class OperationRecordsWriter {
     }
 
     // @StableName("shop.Cart$Add")
-    // record Add(String article, @Sensitive String card) implements CartOp {
+    // record Add(String article, String card) implements CartOp {
     private static TypeSpec record(Operation operation) {
         var constructor = MethodSpec.constructorBuilder();
-        for (var each : operation.components()) {
-            constructor.addParameter(ParameterSpec.builder(each.type(), each.name())
-                    .addAnnotations(each.annotations())
-                    .build());
-        }
+        operation.components().forEach(each -> constructor.addParameter(each.type(), each.name()));
         return TypeSpec.recordBuilder(operation.record())
                 .addJavadoc("A call of {@link $T#$L}.\n", operation.holder(), operation.name())
                 .addAnnotation(AnnotationSpec.builder(STABLE_NAME)

@@ -1,6 +1,5 @@
 package dev.casty.processor.model.operation;
 
-import com.palantir.javapoet.AnnotationSpec;
 import dev.casty.processor.model.declaration.GeneratedName;
 import java.util.List;
 import java.util.Set;
@@ -11,17 +10,11 @@ import java.util.Set;
  * @param usesMethods whether the actor declares {@code methods = true}, or inherits operations
  * @param type the sealed interface of their records, which is generated only if there is an operation
  * @param operations one for each record, in source order
- * @param annotations the annotations of the actor that apply to the records, as they would to nested ones
  * @param taken the signatures of the ref's other methods
  * @param isResolved whether all names that the records need are known
  */
 public record OperationSet(
-        boolean usesMethods,
-        GeneratedName type,
-        List<Operation> operations,
-        List<AnnotationSpec> annotations,
-        Set<Signature> taken,
-        boolean isResolved) {
+        boolean usesMethods, GeneratedName type, List<Operation> operations, Set<Signature> taken, boolean isResolved) {
     /**
      * The names that select a way to call. A ref with operations can never gain an instance method with another name,
      * because it could clash with a user's operation, so {@code with} is kept for later options.

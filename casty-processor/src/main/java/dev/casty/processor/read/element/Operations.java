@@ -9,6 +9,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -76,6 +77,31 @@ public final class Operations {
                 .flatMap(each -> ((DeclaredType) each).getTypeArguments().stream())
                 .flatMap(Operations::classOf)
                 .findFirst();
+    }
+
+    /**
+     * Returns the parameter that a component of a generated record stands for, and whose annotations apply to it. Copies
+     * on the component would be unreliable: javac drops them if it has loaded the record of an earlier build.
+     */
+    public static Optional<VariableElement> parameterOf(Elements elements, TypeElement record, int component) {
+        var name = record.getRecordComponents().get(component).getSimpleName();
+        var arguments = actorOf(record).stream()
+                .flatMap(actor -> in(elements, actor).stream()
+                        .filter(each -> StableNames.ofOperation(actor, each).equals(StableNames.ofClass(record))))
+                .limit(1)
+                .<VariableElement>flatMap(each -> each.getParameters().stream())
+                .filter(each -> classOf(each.asType()).noneMatch(Operations::isSuppliedByCasty))
+                .toList();
+        // A source may name a context that doesn't exist yet, and a class file may lack the names.
+        return arguments.stream()
+                .filter(each -> each.getSimpleName().contentEquals(name))
+                .findFirst()
+                .or(() -> arguments.stream().skip(component).findFirst());
+    }
+
+    private static boolean isSuppliedByCasty(TypeElement parameter) {
+        return ClassName.get(parameter).equals(KnownTypes.REPLY_TO)
+                || TypeHierarchy.of(parameter).contains(KnownTypes.ACTOR_CONTEXT);
     }
 
     private static Stream<TypeElement> classOf(TypeMirror type) {

@@ -98,15 +98,13 @@ public final class OperationReader {
                 Operations.areEnabledIn(actor) || !operations.isEmpty(),
                 compilation.generatedName(actor, GeneratedNames.Role.OPERATIONS),
                 operations,
-                annotations.ofActor(),
                 operations.isEmpty() ? Set.of() : RefSignatures.of(compilation, actor, constructors),
                 TypeHierarchy.of(actor).isResolved()
                         && byRecord.values().stream().allMatch(this::isResolved));
     }
 
     private boolean isResolved(DeclaredOperation declared) {
-        return annotations.areResolved(actor)
-                && annotations.areResolved(declared.method())
+        return annotations.areResolved(declared.method())
                 && declared.operation().arguments().stream().allMatch(Argument::isResolved);
     }
 

@@ -4,7 +4,6 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,12 +11,9 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
-/**
- * Copies the annotations that determine the stored form of an operation. Its record needs them, because other actors
- * read it like a handwritten one.
- */
+/** Reads the annotations that determine the stored form of an operation, in a form that can be compared and written. */
 record StoredAnnotations(Compilation compilation, TypeElement actor) {
-    private static final List<ClassName> COPIED = List.of(
+    private static final List<ClassName> ANNOTATIONS = List.of(
             KnownTypes.STABLE_NAME,
             KnownTypes.DROPPED,
             KnownTypes.SENSITIVE,
@@ -26,23 +22,14 @@ record StoredAnnotations(Compilation compilation, TypeElement actor) {
 
     /** Returns those of a method or a parameter. */
     List<AnnotationSpec> of(Element element) {
-        return COPIED.stream()
+        return ANNOTATIONS.stream()
                 .filter(each -> Annotations.has(element, each))
                 .map(each -> copy(each, Annotations.values(element, each, "value").stream()))
                 .toList();
     }
 
-    /** Returns the codecs that the actor and its enclosing classes name, nearest first. */
-    List<AnnotationSpec> ofActor() {
-        var codecs = Declarations.withEnclosing(actor)
-                .filter(TypeElement.class::isInstance)
-                .flatMap(each -> Annotations.values(each, KnownTypes.ENCODED_BY, "value").stream())
-                .toList();
-        return codecs.isEmpty() ? List.of() : List.of(copy(KnownTypes.ENCODED_BY, codecs.stream()));
-    }
-
     boolean areResolved(Element element) {
-        return COPIED.stream()
+        return ANNOTATIONS.stream()
                 .flatMap(each -> Annotations.values(element, each, "value").stream())
                 .allMatch(each -> Annotations.text(each.getValue()).isPresent()
                         || compilation.classIn(each).isPresent());

@@ -23,6 +23,7 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
@@ -31,7 +32,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,10 @@ public final class TypeTableReader {
     private final Map<TypeName, KotlinType> kotlinTypes = new HashMap<>();
     private final Set<TypeElement> kotlinClasses = new LinkedHashSet<>();
     private final SortedSet<String> sensitive = new TreeSet<>();
-    private final Set<Element> arguments = new HashSet<>();
+
+    /** The parameters that stand for components, with the names of those. */
+    private final Map<Element, String> arguments = new HashMap<>();
+
     private final Deque<Pending> pending = new ArrayDeque<>();
 
     private record Pending(TypeMirror type, TypeUse use, Element where) {}
@@ -100,17 +103,22 @@ public final class TypeTableReader {
 
     /** Adds the record of an operation, which the compiler may not know yet, with a component for each parameter. */
     public void addOperation(ClassName record, ExecutableElement method, List<? extends VariableElement> parameters) {
-        var components = new ArrayList<Component>();
-        for (var each : parameters) {
-            var name = each.getSimpleName().toString();
-            var type = add(each.asType(), each);
-            components.add(new Component(
-                    name, StableNames.of(each), type, MarkReader.isSensitive(each), MarkReader.isRequired(each)));
-        }
-        arguments.addAll(parameters);
+        var components = parameters.stream()
+                .map(each -> argument(each.getSimpleName().toString(), each.asType(), each))
+                .toList();
         var custom = codecs.of(record, Optional.empty(), method);
         shapes.put(record, custom.isPresent() ? custom.get() : new TypeShape.Product(components));
         marks.addDropped(record, method);
+    }
+
+    private Component argument(String name, TypeMirror type, VariableElement parameter) {
+        arguments.put(parameter, name);
+        return new Component(
+                name,
+                StableNames.of(parameter, name),
+                add(type, parameter),
+                MarkReader.isSensitive(parameter),
+                MarkReader.isRequired(parameter));
     }
 
     /** ECJ can't return the package of a record component. */
@@ -152,14 +160,15 @@ public final class TypeTableReader {
         var where = next.where();
         boolean isNamed = where.getKind() == ElementKind.FIELD
                 || where.getKind() == ElementKind.RECORD_COMPONENT
-                || arguments.contains(where);
+                || arguments.containsKey(where);
         if (!isNamed) {
             return;
         }
         boolean isOfSensitiveType = compilation.isClass(
                 next.type(), each -> each.getKind() != ElementKind.RECORD && MarkReader.isSensitiveClass(each));
         if (isOfSensitiveType || Annotations.has(where, KnownTypes.SENSITIVE)) {
-            sensitive.add(Sagas.storedName(owner, where));
+            var argument = arguments.get(where);
+            sensitive.add(argument == null ? Sagas.storedName(owner, where) : StableNames.of(where, argument));
         }
     }
 
@@ -333,6 +342,11 @@ public final class TypeTableReader {
         var components = new ArrayList<Component>();
         for (var each : element.getRecordComponents()) {
             var resolved = componentType(type, each);
+            var parameter = Operations.parameterOf(compilation.elements(), element, components.size());
+            if (parameter.isPresent()) {
+                components.add(argument(each.getSimpleName().toString(), resolved, parameter.get()));
+                continue;
+            }
             var use = add(resolved, each);
             components.add(
                     MarkReader.component(each, each.getSimpleName().toString(), StableNames.of(each), resolved, use));

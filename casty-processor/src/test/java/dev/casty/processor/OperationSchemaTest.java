@@ -1,0 +1,140 @@
+package dev.casty.processor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.depth.Slow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The schema rules apply to an operation as they do to a record, and speak of its method. */
+@Slow
+class OperationSchemaTest {
+    private static final String PAY = "@On void pay(long cents, long fee) {}";
+
+    @TempDir
+    Path temp;
+
+    private static String wallet(String members) {
+        return "@Actor(methods = true) @Durable final class Wallet { long balance; " + members + " }";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        @On void pay(long cents, long charge) {} | [CASTY-0225] the stored values of fee in Wallet.pay would be lost \
+                | @On void pay(long cents, @StableName("fee") long charge) {}
+        @On void pay(long cents) {} | add @Dropped("fee") to Wallet.pay \
+                | @On @Dropped("fee") void pay(long cents) {}
+        @On void spend(long cents, long fee) {} | renamed to Wallet.spend, add @StableName("shop.Wallet$Pay") \
+                | @On @StableName("shop.Wallet$Pay") void spend(long cents, long fee) {}
+        @On void spend(long cents, long fee) {} | [CASTY-0222] \
+                | @On @StableName("pay") void spend(long cents, long fee) {}
+        @On void pay(long cents, String fee) {} | [CASTY-0221] fee of Wallet.pay \
+                | @On void pay(long fee, long cents, String note) {}
+        """)
+    void aChangeIsRejectedUntilItKeepsTheStoredValues(String rejected, String message, String accepted) {
+        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
+
+        assertThat(module.update(wallet(rejected))).singleElement().asString().contains(message);
+        assertThat(module.update(wallet(accepted))).isEmpty();
+        assertThat(module.check(wallet(accepted))).isEmpty();
+    }
+
+    @Test
+    void anErrorPointsAtTheMethod() {
+        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
+        var source = wallet("\n@On void pay(long cents) {}\n");
+
+        var errors = module.compile(source).diagnostics();
+
+        assertThat(errors).singleElement().satisfies(each -> {
+            assertThat(each.getSource().getName()).endsWith("Cart.java");
+            assertThat(each.getLineNumber()).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void anActorIsConvertedAndBackWithOneUpdateEach() {
+        var records = """
+            @Actor(defaults = 3) @Durable @Keyed("wallet") final class Wallet {
+                record Pay(long cents, long fee) {}
+                record GetTotal() {}
+                long balance;
+                Wallet(String id) {}
+                @On void spend(Pay pay) {}
+                @On long total(GetTotal query) { return balance; }
+            }
+            """;
+        var methods = """
+            @Actor(methods = true) @Durable @Keyed("wallet") final class Wallet {
+                long balance;
+                Wallet(String id) {}
+                @On void pay(long cents, long fee) {}
+                @On @StableName("shop.Wallet$GetTotal") long total() { return balance; }
+            }
+            """;
+        var module = SchemaModule.withoutDefaults(temp).clustered().release(records);
+
+        assertThat(module.update(methods.replace("long fee", "long charge")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225] the stored values of fee in Wallet.pay");
+        assertThat(module.release(methods).check(methods)).isEmpty();
+        assertThat(module.release(records).check(records)).isEmpty();
+    }
+
+    @Test
+    void anActorThatRanWithVersion1MustDeclareAVersion() {
+        var records = "@Actor @Durable final class Wallet { record Pay(long cents, long fee) {} long balance;"
+                + " @On void pay(Pay pay) {} }";
+        var module = SchemaModule.withoutDefaults(temp).release(records);
+
+        assertThat(module.update(wallet(PAY))).singleElement().asString().contains("[CASTY-0234]");
+        assertThat(module.check(wallet(PAY), SchemaModule.UPDATE, "-Acasty.defaults=1"))
+                .isEmpty();
+    }
+
+    @Test
+    void aNewActorGetsVersion3AndKeepsIt() {
+        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
+
+        assertThat(module.text()).contains("shop.Wallet:defaults version 3");
+        assertThat(module.compile(wallet(PAY)).diagnostics()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "3"})
+    void aMissingFileIsAWarningWithAnyDefaults(int defaults) throws IOException {
+        var module = SchemaModule.withoutDefaults(temp);
+        Files.delete(temp.resolve("casty.schema"));
+
+        var diagnostics =
+                module.compile(wallet(PAY), "-Acasty.defaults=" + defaults).diagnostics();
+
+        assertThat(diagnostics)
+                .map(each -> each.getKind() + " " + each.getMessage(Locale.ROOT))
+                .anyMatch(each -> each.startsWith("WARNING [CASTY-0224] renaming an operation or a parameter"));
+    }
+
+    @Test
+    void aCallerRecordsTheOperationOfAnActorThatHasNoFacts() {
+        var source = """
+            @Actor(methods = true) final class Gateway { @On int charge(long cents) { return 1; } }
+            @Actor(methods = true) @Durable final class Order {
+                @On void place() {}
+                @OnResult(Gateway.class) void charged(GatewayOp.Charge call, dev.casty.Result<Integer> result) {}
+            }
+            """;
+        var module = SchemaModule.withoutDefaults(temp).release(source);
+
+        assertThat(module.update(source.replace("long cents", "long amount")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225] the stored values of cents");
+    }
+}
