@@ -4,34 +4,26 @@ import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.List;
 
-@Actor(Cart.Message.class)
+@Actor(methods = true)
 final class Cart {
-    sealed interface Message {}
-
-    record AddItem(String article) implements Message {}
-
-    record GetItems() implements Message {}
-
     private final List<String> items = new ArrayList<>();
-    // region add
 
     @On
-    void addItem(AddItem message) {
-        items.add(message.article());
+    void add(String article) {
+        items.add(article);
     }
-    // endregion add
 
     @On
-    List<String> getItems(GetItems message) {
+    List<String> items() {
         return List.copyOf(items);
     }
 
     public static void main(String[] args) {
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("cart", CartRef.spec());
-            cart.send(new AddItem("teapot"));
-            cart.send(new AddItem("kettle"));
-            System.out.println("in the cart: " + cart.ask(new GetItems()));
+            cart.add("teapot");
+            cart.add("kettle");
+            System.out.println("in the cart: " + cart.items());
         }
     }
 }

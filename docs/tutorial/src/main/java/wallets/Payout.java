@@ -30,7 +30,7 @@ abstract class Payout {
 
     @Step(undo = "refund")
     void withdraw(PayoutContext ctx) {
-        ctx.call(WalletRef.of(ctx, owner), new Wallet.Withdraw(order.amount()));
+        ctx.call(WalletRef.of(ctx, owner), new WalletOp.Withdraw(order.amount()));
     }
 
     @Step(pointOfNoReturn = true, trustRefusal = true)
@@ -44,12 +44,12 @@ abstract class Payout {
     }
 
     void refund(PayoutContext ctx) {
-        ctx.call(WalletRef.of(ctx, owner), new Wallet.Deposit(order.amount()));
+        ctx.call(WalletRef.of(ctx, owner), new WalletOp.Deposit(order.amount()));
     }
 
     @OnResult(Wallet.class)
-    void withdrawn(Wallet.Withdraw call, Result<Long> result) {}
+    void withdrawn(WalletOp.Withdraw call, Result<Long> result) {}
 
     @OnResult(Wallet.class)
-    void refunded(Wallet.Deposit call, Result<Long> result) {}
+    void refunded(WalletOp.Deposit call, Result<Long> result) {}
 }

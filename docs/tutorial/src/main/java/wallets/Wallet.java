@@ -7,9 +7,9 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.View;
 
-/** The money of one owner. It handles one message at a time, and replies once its change is stored. */
+/** The money of one owner. It handles one call at a time, and replies once its change is stored. */
 // region actor
-@Actor(refusals = RefusedException.class)
+@Actor(methods = true, refusals = RefusedException.class)
 @Durable
 @Keyed("wallet")
 final class Wallet {
@@ -17,52 +17,42 @@ final class Wallet {
 
     Wallet(String owner) {}
 
-    record GetBalance() {}
-
     @On
-    long getBalance(GetBalance query) {
+    long getBalance() {
         return balance;
     }
     // endregion actor
 
     // region deposit
-    record Deposit(Amount amount) {}
-
     @On
-    long deposit(Deposit deposit) {
-        balance += deposit.amount().cents();
+    long deposit(Amount amount) {
+        balance += amount.cents();
         return balance;
     }
     // endregion deposit
 
     // region withdraw
-    record Withdraw(Amount amount) {}
-
     @On
-    long withdraw(Withdraw withdrawal) {
-        if (withdrawal.amount().cents() > balance) {
+    long withdraw(Amount amount) {
+        if (amount.cents() > balance) {
             throw new RefusedException("Only " + balance + " cents are available");
         }
-        balance -= withdrawal.amount().cents();
+        balance -= amount.cents();
         return balance;
     }
     // endregion withdraw
 
     // region pay
-    record Pay(WalletRef shop, Amount amount) {}
-
     @On
-    long pay(Pay payment, WalletContext ctx) {
-        long left = withdraw(new Withdraw(payment.amount()));
-        ctx.deliverTo(payment.shop()).send(new Credit(payment.amount()));
+    long pay(WalletRef shop, Amount amount, WalletContext ctx) {
+        long left = withdraw(amount);
+        ctx.deliverTo(shop).credit(amount);
         return left;
     }
 
-    record Credit(Amount amount) {}
-
     @On
-    void credit(Credit credit) {
-        balance += credit.amount().cents();
+    void credit(Amount amount) {
+        balance += amount.cents();
     }
     // endregion pay
 

@@ -24,15 +24,15 @@ class WalletController {
     // region balance
     @GetMapping("/wallets/{owner}")
     Balance balance(@PathVariable String owner) {
-        return new Balance(WalletRef.of(system, owner).ask(new Wallet.GetBalance()));
+        return new Balance(WalletRef.of(system, owner).getBalance());
     }
     // endregion balance
 
     // region deposit
     @PostMapping("/wallets/{owner}/deposits")
     Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
-        var deposit = new Wallet.Deposit(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(deposit));
+        var wallet = WalletRef.of(system, owner);
+        return new Balance(wallet.once(scoped(owner, id)).deposit(new Amount(cents)));
     }
 
     private static String scoped(String owner, String id) {
@@ -46,8 +46,8 @@ class WalletController {
     // region withdraw
     @PostMapping("/wallets/{owner}/withdrawals")
     Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
-        var withdrawal = new Wallet.Withdraw(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(withdrawal));
+        var wallet = WalletRef.of(system, owner);
+        return new Balance(wallet.once(scoped(owner, id)).withdraw(new Amount(cents)));
     }
     // endregion withdraw
 
@@ -65,8 +65,8 @@ class WalletController {
         var payer = WalletRef.of(system, owner);
         var payee = WalletRef.of(system, to);
         return system.transaction(payer, payee).once(scoped(owner, id)).call(tx -> {
-            long left = payer.within(tx).ask(new Wallet.Withdraw(amount));
-            payee.within(tx).ask(new Wallet.Deposit(amount));
+            long left = payer.within(tx).withdraw(amount);
+            payee.within(tx).deposit(amount);
             return new Balance(left);
         });
     }
@@ -79,8 +79,8 @@ class WalletController {
             @PathVariable String shop,
             @RequestParam int cents,
             @RequestHeader("Idempotency-Key") String id) {
-        var payment = new Wallet.Pay(WalletRef.of(system, shop), new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(payment));
+        var wallet = WalletRef.of(system, owner);
+        return new Balance(wallet.once(scoped(owner, id)).pay(WalletRef.of(system, shop), new Amount(cents)));
     }
     // endregion pay
 }

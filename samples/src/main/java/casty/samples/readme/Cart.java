@@ -4,25 +4,17 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
 // region cart
-@Actor(Cart.Message.class)
+@Actor(methods = true)
 final class Cart {
-    sealed interface Message {}
-
-    record Add(int cents) implements Message {}
-
-    record GetTotal() implements Message {}
-
     private int total;
 
-    // region add
     @On
-    void add(Add item) {
-        total += item.cents();
+    void add(int cents) {
+        total += cents;
     }
-    // endregion add
 
     @On
-    int total(GetTotal query) {
+    int total() {
         return total;
     }
 }

@@ -10,9 +10,8 @@ final class Main {
         // region main
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("cart", CartRef.spec());
-            cart.send(new Cart.Add(2999));
-            int total = cart.ask(new Cart.GetTotal());
-            System.out.println("total: " + total);
+            cart.add(2999);
+            System.out.println("total: " + cart.total());
         }
         // endregion main
     }

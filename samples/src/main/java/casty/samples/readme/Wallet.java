@@ -6,37 +6,31 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 
 // region wallet
-@Actor(Wallet.Message.class)
+@Actor(methods = true)
 @Durable
 @Keyed("wallet")
 final class Wallet {
-    sealed interface Message {}
-
-    record Pay(String to, long cents) implements Message {}
-
-    record Credit(long cents) implements Message {}
-
     long balance;
 
     Wallet(String owner) {}
 
     @On
-    void pay(Pay payment, WalletContext ctx) {
-        if (payment.cents() <= 0 || payment.cents() > balance) {
-            ctx.refuse(new IllegalArgumentException("can't pay " + payment.cents() + " with a balance of " + balance));
+    void pay(String to, long cents, WalletContext ctx) {
+        if (cents <= 0 || cents > balance) {
+            ctx.refuse(new IllegalArgumentException("can't pay " + cents + " with a balance of " + balance));
             return;
         }
-        balance -= payment.cents();
-        ctx.deliverTo(WalletRef.of(ctx, payment.to())).send(new Credit(payment.cents()));
+        balance -= cents;
+        ctx.deliverTo(WalletRef.of(ctx, to)).credit(cents);
     }
 
     @On
-    void credit(Credit credit, WalletContext ctx) {
-        if (credit.cents() <= 0) {
-            ctx.refuse(new IllegalArgumentException("can't credit " + credit.cents()));
+    void credit(long cents, WalletContext ctx) {
+        if (cents <= 0) {
+            ctx.refuse(new IllegalArgumentException("can't credit " + cents));
             return;
         }
-        balance = Math.addExact(balance, credit.cents());
+        balance = Math.addExact(balance, cents);
     }
 }
 // endregion wallet

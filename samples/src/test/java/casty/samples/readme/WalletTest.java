@@ -10,7 +10,7 @@ import dev.casty.testkit.Simulation;
 class WalletTest {
     @CastyTest(seeds = 20)
     void aPaymentThatIsRepeatedAfterACrashMovesTheMoneyOnce(Simulation sim) {
-        WalletRef.of(sim.system(), "ada").ask(new Wallet.Credit(1200));
+        WalletRef.of(sim.system(), "ada").credit(1200);
 
         payBob(sim.system());
         sim.runPartly();
@@ -24,7 +24,7 @@ class WalletTest {
 
     @CastyTest
     void anOverdraftOrANegativeAmountIsRefusedAndMovesNoMoney(Simulation sim) {
-        WalletRef.of(sim.system(), "ada").ask(new Wallet.Credit(100));
+        WalletRef.of(sim.system(), "ada").credit(100);
 
         assertRefused(sim.system(), "ada", 101, "can't pay 101 with a balance of 100");
         assertRefused(sim.system(), "ada", -1, "can't pay -1 with a balance of 100");
@@ -35,12 +35,12 @@ class WalletTest {
 
     private static void payBob(ActorSystem system) {
         // region pay
-        WalletRef.of(system, "ada").once("order-17").ask(new Wallet.Pay("bob", 500));
+        WalletRef.of(system, "ada").once("order-17").pay("bob", 500);
         // endregion pay
     }
 
     private static void assertRefused(ActorSystem system, String owner, long cents, String reason) {
-        assertThatThrownBy(() -> WalletRef.of(system, owner).ask(new Wallet.Pay("eve", cents)))
+        assertThatThrownBy(() -> WalletRef.of(system, owner).pay("eve", cents))
                 .isInstanceOf(ActorFailedException.class)
                 .hasRootCauseMessage(reason);
     }

@@ -5,8 +5,8 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 
-/** The money of one owner. It handles one message at a time, and replies once its change is stored. */
-@Actor(refusals = RefusedException.class)
+/** The money of one owner. It handles one call at a time, and replies once its change is stored. */
+@Actor(methods = true, refusals = RefusedException.class)
 @Durable
 @Keyed("wallet")
 final class Wallet {
@@ -14,29 +14,23 @@ final class Wallet {
 
     Wallet(String owner) {}
 
-    record GetBalance() {}
-
     @On
-    long getBalance(GetBalance query) {
+    long getBalance() {
         return balance;
     }
 
-    record Deposit(Amount amount) {}
-
     @On
-    long deposit(Deposit deposit) {
-        balance += deposit.amount().cents();
+    long deposit(Amount amount) {
+        balance += amount.cents();
         return balance;
     }
 
-    record Withdraw(Amount amount) {}
-
     @On
-    long withdraw(Withdraw withdrawal) {
-        if (withdrawal.amount().cents() > balance) {
+    long withdraw(Amount amount) {
+        if (amount.cents() > balance) {
             throw new RefusedException("Only " + balance + " cents are available");
         }
-        balance -= withdrawal.amount().cents();
+        balance -= amount.cents();
         return balance;
     }
 }

@@ -23,13 +23,13 @@ class WalletController {
 
     @GetMapping("/wallets/{owner}")
     Balance balance(@PathVariable String owner) {
-        return new Balance(WalletRef.of(system, owner).ask(new Wallet.GetBalance()));
+        return new Balance(WalletRef.of(system, owner).getBalance());
     }
 
     @PostMapping("/wallets/{owner}/deposits")
     Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
-        var deposit = new Wallet.Deposit(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(deposit));
+        var wallet = WalletRef.of(system, owner);
+        return new Balance(wallet.once(scoped(owner, id)).deposit(new Amount(cents)));
     }
 
     private static String scoped(String owner, String id) {
@@ -41,7 +41,7 @@ class WalletController {
 
     @PostMapping("/wallets/{owner}/withdrawals")
     Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
-        var withdrawal = new Wallet.Withdraw(new Amount(cents));
-        return new Balance(WalletRef.of(system, owner).once(scoped(owner, id)).ask(withdrawal));
+        var wallet = WalletRef.of(system, owner);
+        return new Balance(wallet.once(scoped(owner, id)).withdraw(new Amount(cents)));
     }
 }

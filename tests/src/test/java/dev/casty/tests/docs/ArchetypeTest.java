@@ -92,6 +92,14 @@ class ArchetypeTest {
         assertThat(build(project, false).output()).contains("[CASTY-0225]");
     }
 
+    @Test
+    void renamingAParameterOfTheWalletIsACompileError() throws IOException {
+        var project = Archetype.SPRING.generate(PACKAGE);
+        project.computeIfPresent(MAIN + "Wallet.java", (name, text) -> text.replace("amount", "sum"));
+
+        assertThat(build(project, true).output()).contains("[CASTY-0225]", "amount in Wallet.deposit");
+    }
+
     /** Compiles the main classes that don't need Spring, with the project's schema and the options of its POM. */
     private Compiled build(Map<String, String> project, boolean updatesSchema) throws IOException {
         var schema = Files.writeString(folder.resolve("casty.schema"), project.get("casty.schema"));

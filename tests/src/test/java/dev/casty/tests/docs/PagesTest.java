@@ -89,7 +89,7 @@ class PagesTest {
     }
 
     /**
-     * Returns javac's output. For {@code path without region}, it compiles the file without that region. For
+     * Returns javac's errors. For {@code path without region}, it compiles the file without that region. For
      * {@code path without processor}, it disables the processor and returns the first error.
      */
     private List<String> error(String marker) throws IOException {
@@ -97,7 +97,7 @@ class PagesTest {
         var source = Source.read(parts[0]);
         var compiled = parts[1].equals("processor")
                 ? compile(source.text(), "without", parts[0])
-                : compile(source.without(parts[1]), "with", parts[0]);
+                : compile(source.without(parts[1]), "with", parts[0], "-nowarn");
         assertThat(compiled.succeeded()).as("it compiles").isFalse();
         var lines = compiled.output()
                 .lines()

@@ -1,0 +1,11 @@
+package casty.samples.methods;
+
+import casty.samples.printed.Printed;
+import org.junit.jupiter.api.Test;
+
+class MainTest {
+    @Test
+    void mainPrintsWhatTheGuideShows() throws Exception {
+        Printed.expect(MainTest.class, Main::main);
+    }
+}
