@@ -122,7 +122,22 @@ class OperationSchemaTest {
     }
 
     @Test
-    void aCallerRecordsTheOperationOfAnActorThatHasNoFacts() {
+    void theOperationsOfAnyActorAreRecordedBecauseItMayGetDeliveries() {
+        var gateway = "@Actor(methods = true) final class Gateway { @On void charge(long cents) {} }";
+        var module = SchemaModule.withoutDefaults(temp);
+
+        assertThat(module.check(gateway)).isEmpty();
+        assertThat(module.remarks(gateway)).singleElement().asString().contains("NOTE", "would go unnoticed");
+        assertThat(module.release(gateway).check(gateway.replace("cents", "amount")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225] the stored values of cents in Gateway.charge would be lost");
+        assertThat(module.remarks("@Actor final class Other { @On void ping(Ping ping) {} }"))
+                .isEmpty();
+    }
+
+    @Test
+    void aCallerAndItsReceiverBothDescribeAnOperation() {
         var source = """
             @Actor(methods = true) final class Gateway { @On int charge(long cents) { return 1; } }
             @Actor(methods = true) @Durable final class Order {
@@ -132,9 +147,9 @@ class OperationSchemaTest {
             """;
         var module = SchemaModule.withoutDefaults(temp).release(source);
 
+        assertThat(module.compile(source).diagnostics()).isEmpty();
         assertThat(module.update(source.replace("long cents", "long amount")))
-                .singleElement()
-                .asString()
-                .contains("[CASTY-0225] the stored values of cents");
+                .isNotEmpty()
+                .allMatch(each -> each.contains("[CASTY-0225] the stored values of cents"));
     }
 }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.operation.Operation;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
@@ -52,12 +53,16 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
                 help);
     }
 
+    private String nameOf(Fact part) {
+        return evolution.operation(part.name()).map(Operation::name).orElseGet(() -> SchemaType.labelOf(part.name()));
+    }
+
     private Violation outOfDate(String subject, List<Fact> missing) {
         boolean isActor = subject.equals(evolution.subject());
         var label = isActor ? evolution.label() : evolution.labelOf(subject);
         var parts = missing.stream()
                 .filter(each -> !each.isNothing())
-                .map(each -> each.name().isEmpty() ? each.type() : evolution.labelOf(each.name()))
+                .map(each -> each.name().isEmpty() ? each.type() : nameOf(each))
                 .distinct()
                 .toList();
         var fact = parts.isEmpty()

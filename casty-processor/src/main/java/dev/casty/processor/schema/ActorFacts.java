@@ -71,6 +71,10 @@ public final class ActorFacts {
      */
     public static Schema of(ActorModel actor, boolean isClustered) {
         var facts = collect(actor, isClustered || actor.expectsStoredMessages());
+        if (!actor.operations().operations().isEmpty()) {
+            // Any actor may get deliveries, and nothing in a parameter's name suggests that their sender stores it.
+            facts.addMessages();
+        }
         facts.addKey();
         facts.addRoutes();
         facts.stepTraits().forEach(facts.facts::add);

@@ -29,7 +29,7 @@ record ErrorPage(Path file, String text) {
     static List<String> names() {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.map(each -> each.getFileName().toString())
-                    .filter(each -> each.startsWith("CASTY-") && !each.matches("CASTY-06(0[1-8]|1[0-9]|20).*"))
+                    .filter(each -> each.startsWith("CASTY-") && !each.matches("CASTY-06(0[1-8]|1[0-9]|2[01]).*"))
                     .map(each -> each.replace(".md", ""))
                     .sorted()
                     .toList();
