@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -62,8 +61,7 @@ final class ActorFields {
      * is declared as an interface and created elsewhere may be thread-safe, so it doesn't count.
      */
     boolean isModifiedInPlace(Element field) {
-        var types = index.values(field).stream().flatMap(each -> index.type(index.resolve(each)).stream());
-        return Stream.concat(Stream.of(field.asType()), types).anyMatch(Mutations::isUnsynchronized)
+        return Mutations.holdsUnsynchronized(index, field)
                 && index.uses(field).stream().anyMatch(use -> Mutations.isModified(index, use) && !isStartup(use));
     }
 

@@ -9,8 +9,12 @@ import dev.casty.lint.source.ActorRefs;
 import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Handler;
 import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Operation;
+import dev.casty.lint.source.RefCall;
+import dev.casty.lint.source.RefClass;
 import dev.casty.lint.source.Syntax;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,10 +38,17 @@ final class AskCycleCheck implements Check {
      * A blocking ask in a handler.
      *
      * @param handled the message class of the handler
+     * @param bypassing the subtypes of that class that don't reach the handler
      * @param ref the ref class of the receiver
      * @param request the class of the message that is sent, and its supertypes
+     * @param from the name of the handler's operation, or else of its actor
+     * @param to the name of the operation that is called, or else of the receiver
      */
-    private record Ask(String handled, String ref, Set<String> request) {}
+    private record Ask(String handled, Set<String> bypassing, String ref, Set<String> request, String from, String to) {
+        boolean reaches(Ask next) {
+            return request.contains(next.handled) && Collections.disjoint(request, next.bypassing);
+        }
+    }
 
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {
@@ -55,23 +66,42 @@ final class AskCycleCheck implements Check {
                                 && index.element(each)
                                         .filter(Handler::isCalledByRuntime)
                                         .isPresent()))
-                .flatMap(code -> BlockingAsks.in(index, code).stream()
-                        .filter(ask -> isSelf(index, Syntax.receiver(ask.tree()).orElseThrow(), code)))
+                .flatMap(code -> BlockingAsks.in(index, code).stream().filter(ask -> isSelf(index, ask.call(), code)))
                 .filter(ask -> reported.add(ask.site().getLeaf()))
-                .forEach(ask -> warnings.print(
-                        CODE,
-                        ask.site(),
-                        "the actor waits for a reply from itself, which it can't send while it is waiting",
-                        List.of(PIPE, "or call the handler's method directly")));
+                .forEach(ask -> printSelfAsk(index, ask, warnings));
+    }
+
+    private static void printSelfAsk(ClassIndex index, BlockingAsks.Found ask, Warnings warnings) {
+        var problem = "the actor waits for a reply from itself, which it can't send while it is waiting";
+        var self = ask.call().isUnbound(index)
+                ? "(self, value) -> self"
+                : ask.call().refText(index);
+        ask.call()
+                .operation()
+                .ifPresentOrElse(
+                        operation -> warnings.print(
+                                CODE,
+                                ask.site(),
+                                "this call of " + operation.label() + " is an ask, so " + problem,
+                                List.of(
+                                        "use " + self + ".send()." + operation.call() + ", which doesn't wait,",
+                                        "or call the method " + operation.call() + " directly")),
+                        () -> warnings.print(
+                                CODE, ask.site(), problem, List.of(PIPE, "or call the handler's method directly")));
     }
 
     private static boolean isPipeCallback(ClassIndex index, TreePath code) {
-        return code.getLeaf() instanceof LambdaExpressionTree && index.isContextCall(Syntax.parent(code), "pipeToSelf");
+        return (code.getLeaf() instanceof LambdaExpressionTree || RefCall.isOperation(index, code))
+                && Callbacks.isCallback(code)
+                && index.isContextCall(Syntax.parent(code), "pipeToSelf");
     }
 
     /** The first parameter of a {@code pipeToSelf} callback is the actor's own ref. */
-    private static boolean isSelf(ClassIndex index, TreePath ref, TreePath code) {
-        var value = index.resolve(ref);
+    private static boolean isSelf(ClassIndex index, RefCall call, TreePath code) {
+        if (call.tree().getLeaf() == code.getLeaf() && call.isUnbound(index)) {
+            return true;
+        }
+        var value = index.resolve(call.ref());
         if (Syntax.methodName(value).equals("self")) {
             return index.isMemberOf(value, Names.CONTEXT);
         }
@@ -83,32 +113,55 @@ final class AskCycleCheck implements Check {
     }
 
     private void checkCycles(ClassIndex index, String own, Handler handler, Warnings warnings) {
-        for (var call : BlockingAsks.in(index, handler.method())) {
-            var ref = Syntax.receiver(call.tree()).flatMap(index::type).map(Names::of);
-            var request = index.type(Syntax.arguments(call.tree()).getFirst()).map(Names::supertypes);
+        var from = handler.operation().map(Operation::label).orElseGet(() -> label(own));
+        for (var found : BlockingAsks.in(index, handler.method())) {
+            var call = found.call();
+            var ref = call.refWithOperations(index)
+                    .map(RefClass::name)
+                    .or(() -> index.type(call.ref()).map(Names::of));
+            var request = call.operation()
+                    .map(each -> each.message().asType())
+                    .or(() -> index.type(call.payload().getFirst()))
+                    .map(Names::supertypes);
             // An ask to the actor's own class usually goes to another instance.
             if (ref.isPresent() && request.isPresent() && !ref.get().equals(own)) {
-                var ask = new Ask(Names.of(handler.message()), ref.get(), request.get());
+                var to = call.operation().map(Operation::label).orElseGet(() -> label(ref.get()));
+                var ask = new Ask(
+                        Names.of(handler.message()),
+                        handler.bypassingOperations(index),
+                        ref.get(),
+                        request.get(),
+                        from,
+                        to);
                 asks.computeIfAbsent(own, any -> new ArrayList<>()).add(ask);
                 cycleThrough(ask)
                         .ifPresent(cycle -> warnings.print(
                                 CODE,
-                                call.site(),
+                                found.site(),
                                 "blocking asks form a cycle and can deadlock: " + String.join(" -> ", cycle),
-                                List.of(PIPE, "or use send(...) instead")));
+                                alternatives(index, call)));
             }
         }
     }
 
-    /** Returns the actors of a cycle that contains an ask, with the first actor repeated at the end. */
+    private static List<String> alternatives(ClassIndex index, RefCall call) {
+        var ref = call.refText(index);
+        return call.operation()
+                .map(each -> List.of(
+                        "make the ask asynchronous with ctx.pipeToSelf(" + ref + ".askAsync()." + each.call()
+                                + ", ...),",
+                        "or use " + ref + ".send()." + each.call() + " instead"))
+                .orElse(List.of(PIPE, "or use send(...) instead"));
+    }
+
+    /** Returns the actors or operations of a cycle that contains an ask. It ends at the actor where it starts. */
     private Optional<List<String>> cycleThrough(Ask last) {
         for (var each : asks.entrySet()) {
             for (var first : each.getValue()) {
                 var chain = new ArrayList<Ask>();
                 if (leadsTo(each.getKey(), first, chain, new HashSet<>()) && chain.contains(last)) {
                     return Optional.of(Stream.concat(
-                                    Stream.of(each.getKey()), chain.stream().map(Ask::ref))
-                            .map(AskCycleCheck::label)
+                                    Stream.of(first.from()), chain.stream().map(Ask::to))
                             .toList());
                 }
             }
@@ -124,7 +177,7 @@ final class AskCycleCheck implements Check {
         }
         if (seen.add(ask)) {
             for (var each : asks.getOrDefault(ask.ref(), List.of())) {
-                if (ask.request().contains(each.handled()) && leadsTo(target, each, chain, seen)) {
+                if (ask.reaches(each) && leadsTo(target, each, chain, seen)) {
                     return true;
                 }
             }

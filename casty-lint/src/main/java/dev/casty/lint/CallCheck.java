@@ -1,13 +1,13 @@
 package dev.casty.lint;
 
 import com.sun.source.util.TreePath;
-import com.sun.source.util.Trees;
+import dev.casty.lint.source.ClassIndex;
 
 /**
  * A rule for method calls in any class, whether or not it is an actor. Like a {@link Check}, it must tolerate code with
  * compile errors.
  */
 interface CallCheck {
-    /** Checks one method call. It runs for every call in a compilation, so it should test the method's name first. */
-    void check(Trees trees, TreePath call, Warnings warnings);
+    /** Checks a call or method reference. It runs for each one in a compilation, so it should test the method first. */
+    void check(ClassIndex index, TreePath call, Warnings warnings);
 }

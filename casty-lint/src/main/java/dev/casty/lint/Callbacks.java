@@ -123,7 +123,8 @@ final class Callbacks {
                         .anyMatch(each -> isWait(index, each));
     }
 
-    private static boolean isWait(ClassIndex index, TreePath call) {
+    /** Returns whether a call blocks on a future, a thread, a latch or an executor. */
+    static boolean isWait(ClassIndex index, TreePath call) {
         return switch (Syntax.methodName(call)) {
             case "join", "get" -> index.isMemberOf(call, FUTURE) || index.isMemberOf(call, THREAD);
             case "await" -> index.isMemberOf(call, "java.util.concurrent.CountDownLatch");

@@ -5,6 +5,7 @@ import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ActorClasses;
 import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Mutations;
+import dev.casty.lint.source.RefCall;
 import dev.casty.lint.source.Syntax;
 import java.util.List;
 import javax.lang.model.element.ElementKind;
@@ -43,14 +44,15 @@ final class CapturedStateCheck implements Check {
         return index.element(use).filter(each -> each.getKind() == ElementKind.LOCAL_VARIABLE).stream()
                 .flatMap(each -> index.values(each).stream())
                 .filter(value -> Syntax.ancestors(value).noneMatch(each -> each.getLeaf() == callback.getLeaf()))
-                .anyMatch(value -> isPartOfField(fields, value));
+                .anyMatch(value -> isPartOfField(index, fields, value));
     }
 
-    /** Whether an expression is a field, or a chain of calls on one. */
-    private static boolean isPartOfField(ActorFields fields, TreePath value) {
+    /** Whether an expression is a field, or a chain of calls on one. The reply of an operation is not state. */
+    private static boolean isPartOfField(ClassIndex index, ActorFields fields, TreePath value) {
         return fields.field(value).isPresent()
                 || Syntax.receiver(value)
-                        .filter(each -> isPartOfField(fields, each))
+                        .filter(any -> !RefCall.isOperation(index, value))
+                        .filter(each -> isPartOfField(index, fields, each))
                         .isPresent();
     }
 }

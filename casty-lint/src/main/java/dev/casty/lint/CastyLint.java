@@ -30,9 +30,8 @@ public final class CastyLint implements Plugin {
                 new OffThreadCheck(),
                 new MissingReplyCheck(),
                 new RealTimeCheck(),
-                new DeliveryAskCheck(),
                 new NonDurableDeliveryCheck(),
-                new EscapingStateCheck(task.getElements()),
+                new EscapingStateCheck(),
                 new EarlyReleaseCheck(),
                 new StartHookCheck(),
                 new CapturedStateCheck(),
@@ -42,7 +41,12 @@ public final class CastyLint implements Plugin {
                 new DroppedReturnCheck(),
                 new NonDurableContextCheck(),
                 new StoredLambdaCheck(task.getElements()));
-        List<CallCheck> callChecks = List.of(new NarrowingCheck(classes), new NonDurableSpecCheck(task.getElements()));
-        task.addTaskListener(new CheckRunner(Trees.instance(task), checks, callChecks));
+        List<CallCheck> callChecks = List.of(
+                new DeliveryAskCheck(),
+                new ModifiedArgumentCheck(),
+                new NarrowingCheck(classes),
+                new NonDurableSpecCheck(task.getElements()),
+                new MissingOperationCheck());
+        task.addTaskListener(new CheckRunner(Trees.instance(task), task.getElements(), checks, callChecks));
     }
 }

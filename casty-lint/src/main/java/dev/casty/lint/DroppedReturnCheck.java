@@ -1,10 +1,7 @@
 package dev.casty.lint;
 
-import com.sun.source.tree.BlockTree;
-import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.ReturnTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Handler;
@@ -34,7 +31,7 @@ final class DroppedReturnCheck implements Check {
                         .ifPresent(value -> warnings.print(
                                 CODE,
                                 value,
-                                "the value that " + reply.handler().tree().getName()
+                                "the value that " + reply.handler().label()
                                         + " returns here is dropped, because reply(...) has already answered the"
                                         + " message",
                                 List.of(
@@ -54,7 +51,7 @@ final class DroppedReturnCheck implements Check {
     private static Optional<TreePath> droppedValue(ClassIndex index, ContextReply reply) {
         var statement = reply.call().getParentPath();
         var block = statement.getParentPath();
-        var statements = statementsOf(block.getLeaf());
+        var statements = Syntax.statementsOf(block.getLeaf());
         int position = statements.indexOf(statement.getLeaf());
         if (position < 0 || !(statements.getLast() instanceof ReturnTree exit) || exit.getExpression() == null) {
             return Optional.empty();
@@ -64,14 +61,6 @@ final class DroppedReturnCheck implements Check {
         return isPlaceholder(index, value, isEarlyReply) || repeats(value, reply)
                 ? Optional.empty()
                 : Optional.of(value);
-    }
-
-    private static List<? extends Tree> statementsOf(Tree parent) {
-        return switch (parent) {
-            case BlockTree block -> block.getStatements();
-            case CaseTree option when option.getCaseKind() == CaseTree.CaseKind.STATEMENT -> option.getStatements();
-            default -> List.of();
-        };
     }
 
     /** Constants, and factories such as {@code Optional.empty()}, compute nothing that could be lost. */

@@ -34,8 +34,7 @@ final class MissingReplyCheck implements Check {
                 .ifPresent(exit -> warnings.print(
                         CODE,
                         exit.getLeaf() instanceof ReturnTree ? exit : parameter,
-                        handler.tree().getName() + " can return without replying: " + name
-                                + " is not used on every path",
+                        handler.label() + " can return without replying: " + name + " is not used on every path",
                         List.of(
                                 "call " + name + ".send(...) or " + name + ".fail(...) on every path,",
                                 "or store " + name + " to reply later")));

@@ -5,6 +5,7 @@ import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Handler;
 import dev.casty.lint.source.Mutations;
 import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Operation;
 import dev.casty.lint.source.Records;
 import java.util.HashSet;
 import java.util.List;
@@ -22,9 +23,12 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
-/** Warns about a handler whose message type can be modified after the message is sent. */
+/** Warns about a handler whose message or arguments can be modified after the message is sent. */
 record MutableMessageCheck(Elements elements) implements Check {
     private static final String CODE = "CASTY-0602";
+
+    private static final String PASS_A_COPY =
+            "declare it as a List, Set or Map, and pass a copy such as List.copyOf(...)";
 
     private static final Set<String> MUTABLE_VALUES = Set.of(
             "java.lang.StringBuilder",
@@ -46,23 +50,48 @@ record MutableMessageCheck(Elements elements) implements Check {
 
     @Override
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {
-        for (var handler : Handler.in(index, actor)) {
-            index.element(actor)
-                    .flatMap(each -> new Search(elements.getPackageOf(each)).inType(handler.message()))
-                    .ifPresent(found -> warnings.print(
-                            CODE,
-                            handler.parameter(),
-                            found.part() + " can be modified after the message is sent",
-                            List.of(found.help())));
-        }
+        index.element(actor).map(elements::getPackageOf).ifPresent(actorPackage -> {
+            for (var handler : Handler.in(index, actor)) {
+                handler.parameter()
+                        .ifPresent(parameter -> new Search(actorPackage, "this message", "")
+                                .inType(handler.message())
+                                .ifPresent(found -> print(parameter, found, warnings)));
+                if (handler.operation().isPresent()) {
+                    handler.inputs().forEach(each -> checkArgument(index, actorPackage, handler, each, warnings));
+                }
+            }
+        });
+    }
+
+    /** An argument is like a component of a record that has no constructor to copy it. */
+    private void checkArgument(
+            ClassIndex index, Element actorPackage, Handler handler, TreePath parameter, Warnings warnings) {
+        var argument = index.trees().getElement(parameter);
+        var name = "the argument " + argument.getSimpleName() + " of " + handler.label();
+        new Search(actorPackage, name, " in " + name)
+                .inType(argument.asType())
+                .or(() -> Optional.of(new Finding(name, PASS_A_COPY)).filter(any -> isContainer(argument.asType())))
+                .ifPresent(found -> print(parameter, found, warnings));
+    }
+
+    private static void print(TreePath parameter, Finding found, Warnings warnings) {
+        warnings.print(
+                CODE, parameter, found.part() + " can be modified after the message is sent", List.of(found.help()));
     }
 
     private final class Search {
         private final Element actorPackage;
+        /** The name of the message or argument that is searched. */
+        private final String subject;
+        /** The text that follows the name of a field. */
+        private final String fieldSuffix;
+
         private final Set<Element> seen = new HashSet<>();
 
-        Search(Element actorPackage) {
+        Search(Element actorPackage, String subject, String fieldSuffix) {
             this.actorPackage = actorPackage;
+            this.subject = subject;
+            this.fieldSuffix = fieldSuffix;
         }
 
         Optional<Finding> inType(TypeMirror type) {
@@ -73,12 +102,13 @@ record MutableMessageCheck(Elements elements) implements Check {
             var name = element.getQualifiedName().toString();
             if (MUTABLE_VALUES.contains(name)) {
                 return Optional.of(new Finding(
-                        "the " + element.getSimpleName() + " in this message", "replace it with an immutable value"));
+                        "the " + element.getSimpleName() + " in " + subject, "replace it with an immutable value"));
             }
             if (OPAQUE.stream().anyMatch(name::startsWith) || isDeclaredImmutable(element)) {
                 return inAny(((DeclaredType) type).getTypeArguments());
             }
-            if (!seen.add(element)) {
+            // The arguments in a generated record are reported at their operation, where they can be fixed.
+            if (Operation.isMessage(element) || !seen.add(element)) {
                 return Optional.empty();
             }
             return ElementFilter.fieldsIn(element.getEnclosedElements()).stream()
@@ -98,7 +128,7 @@ record MutableMessageCheck(Elements elements) implements Check {
             if (modifiers.contains(Modifier.STATIC) || modifiers.contains(Modifier.TRANSIENT)) {
                 return Optional.empty();
             }
-            var name = owner.getSimpleName() + "." + field.getSimpleName();
+            var name = owner.getSimpleName() + "." + field.getSimpleName() + fieldSuffix;
             boolean isRecord = owner.getKind() == ElementKind.RECORD;
             if (!isRecord && !isVisible(field) && !hasMutator(owner)) {
                 return inHidden(field.asType());
@@ -110,8 +140,7 @@ record MutableMessageCheck(Elements elements) implements Check {
             return inType(field.asType())
                     .or(() -> isContainer(field.asType())
                                     && (isRecord ? Records.storesArguments(elements, owner) : isVisible(field))
-                            ? Optional.of(new Finding(
-                                    name, "declare it as a List, Set or Map, and pass a copy such as List.copyOf(...)"))
+                            ? Optional.of(new Finding(name, PASS_A_COPY))
                             : Optional.empty());
         }
 

@@ -3,9 +3,11 @@ package dev.casty.lint;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
+import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Classes;
 import dev.casty.lint.source.ExpectedFailures;
 import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Operation;
 import dev.casty.lint.source.RefClass;
 import dev.casty.lint.source.Syntax;
 import java.util.List;
@@ -18,7 +20,8 @@ record NarrowingCheck(Classes classes) implements CallCheck {
     private static final String CODE = "CASTY-0618";
 
     @Override
-    public void check(Trees trees, TreePath call, Warnings warnings) {
+    public void check(ClassIndex index, TreePath call, Warnings warnings) {
+        var trees = index.trees();
         if (!Syntax.methodName(call).equals("as")
                 || !(trees.getElement(call) instanceof ExecutableElement method)
                 || !Names.isMemberOf(method, Names.REF)) {
@@ -30,7 +33,7 @@ record NarrowingCheck(Classes classes) implements CallCheck {
                 .ifPresent(ref -> classLiteral(trees, call)
                         .filter(type -> rejects(ref, type)
                                 && !ExpectedFailures.mayExpect(trees, call, ExpectedFailures.ILLEGAL_ARGUMENT))
-                        .ifPresent(type -> print(call, ref, classes.label(type), warnings)));
+                        .ifPresent(type -> print(call, ref, type, warnings)));
     }
 
     private static Optional<TypeMirror> classLiteral(Trees trees, TreePath call) {
@@ -48,13 +51,23 @@ record NarrowingCheck(Classes classes) implements CallCheck {
         return !accepted.isEmpty() && accepted.stream().noneMatch(each -> classes.isSubclass(type, each));
     }
 
-    private static void print(TreePath call, RefClass ref, String type, Warnings warnings) {
+    private void print(TreePath call, RefClass ref, TypeMirror type, Warnings warnings) {
+        var name = ref.element().getSimpleName().toString();
+        var operation = Operation.ofMessage(classes.elements(), type);
+        var rejected = operation.map(each -> "calls of " + each.label()).orElse("every " + classes.label(type));
+        var message = operation.map(Operation::messageName).orElse(classes.label(type));
         warnings.print(
                 CODE,
                 call,
-                "as(...) throws, because " + ref.element().getSimpleName() + " does not accept every " + type,
-                List.of(
-                        "pass one of the actor's message classes, or a sealed type whose subtypes it all accepts,",
-                        "or add a handler for " + type + " to the actor"));
+                "as(...) throws, because " + name + " does not accept " + rejected,
+                ref.hasOperations()
+                        ? List.of(
+                                "pass a record of " + name.replaceFirst("Ref$", "Op")
+                                        + " or one of the actor's message classes,",
+                                "or add a handler with @On(" + message + ".class) to the actor")
+                        : List.of(
+                                "pass one of the actor's message classes, or a sealed type whose subtypes it all"
+                                        + " accepts,",
+                                "or add a handler for " + message + " to the actor"));
     }
 }

@@ -4,6 +4,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
+import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.ExpectedFailures;
 import dev.casty.lint.source.Names;
 import dev.casty.lint.source.RefClass;
@@ -23,7 +24,8 @@ record NonDurableSpecCheck(Elements elements) implements CallCheck {
     private static final String SCOPE = "dev.casty.cluster.ClusterScope";
 
     @Override
-    public void check(Trees trees, TreePath call, Warnings warnings) {
+    public void check(ClassIndex index, TreePath call, Warnings warnings) {
+        var trees = index.trees();
         if (!Syntax.methodName(call).equals("spec")
                 || !(trees.getElement(call) instanceof ExecutableElement factory)
                 || !(factory.getEnclosingElement() instanceof TypeElement owner)) {

@@ -3,14 +3,16 @@ package dev.casty.lint;
 import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ActorClasses;
 import dev.casty.lint.source.ActorContexts;
-import dev.casty.lint.source.ActorRefs;
 import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.Classes;
 import dev.casty.lint.source.ExpectedFailures;
+import dev.casty.lint.source.Names;
+import dev.casty.lint.source.Operation;
 import dev.casty.lint.source.RefClass;
 import dev.casty.lint.source.Syntax;
 import dev.casty.lint.source.TypeTests;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -32,19 +34,25 @@ record ReplyTypeCheck(Classes classes) implements Check {
         }
     }
 
-    /** Includes the messages that have a more specific handler, because that handler may delegate to this one. */
+    /**
+     * Includes the messages that have a more specific handler, because that handler may delegate to this one. Only the
+     * operations that the same class handles are left out, because all operations share one fallback.
+     */
     private List<RefClass.Message> messagesReaching(ClassIndex index, TreePath actor, ContextReply reply) {
-        var tested = TypeTests.passedBefore(index, reply.handler().parameter(), reply.call());
+        var tested = reply.handler()
+                .parameter()
+                .map(each -> TypeTests.passedBefore(index, each, reply.call()))
+                .orElse(List.of());
+        var bypassing = reply.handler().bypassingOperations(index);
         return ActorClasses.enclosingActor(index.trees(), actor)
                 .filter(actorClass -> Syntax.receiver(reply.call())
                         .filter(context -> ActorContexts.isAlwaysOwn(index, context, actorClass, actor))
                         .isPresent())
-                .map(actorClass -> classes.elements()
-                        .getTypeElement(classes.elements().getModuleOf(actorClass), ActorRefs.refOf(actorClass)))
-                .flatMap(ref -> RefClass.of(ref.asType()))
+                .flatMap(actorClass -> RefClass.ofActor(classes.elements(), actorClass))
                 .stream()
                 .flatMap(ref -> ref.messages().stream())
                 .filter(each -> classes.canOverlap(each.type(), reply.handler().message()))
+                .filter(each -> !bypassing.contains(Names.of(each.type())))
                 .filter(each -> tested.stream().allMatch(type -> classes.canOverlap(each.type(), type)))
                 .toList();
     }
@@ -57,6 +65,11 @@ record ReplyTypeCheck(Classes classes) implements Check {
                 .map(classes::label)
                 .distinct()
                 .collect(Collectors.joining(" or "));
+        var alternative = Optional.of(messages.getFirst().type())
+                .filter(any -> messages.size() == 1)
+                .flatMap(each -> Operation.ofMessage(classes.elements(), each))
+                .map(each -> "or declare that " + each.label() + " returns ")
+                .orElse("or handle the message in a method that returns ");
         warnings.print(
                 CODE,
                 reply.call(),
@@ -64,7 +77,7 @@ record ReplyTypeCheck(Classes classes) implements Check {
                 expected.isEmpty()
                         ? List.of(
                                 "remove the call, because a message without a reply type is only acknowledged,",
-                                "or handle the message in a method that returns " + classes.label(type))
+                                alternative + classes.label(type))
                         : List.of(
                                 "reply with a value of type " + expected + ",", "or call refuse(...) to fail the ask"));
     }

@@ -7,7 +7,9 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import dev.casty.lint.source.ClassIndex;
 import dev.casty.lint.source.CustomCodecs;
+import dev.casty.lint.source.Operation;
 import dev.casty.lint.source.Records;
+import dev.casty.lint.source.RefCall;
 import dev.casty.lint.source.RefClass;
 import dev.casty.lint.source.Syntax;
 import java.util.Optional;
@@ -61,32 +63,47 @@ record ValueStores(Elements elements, ClassIndex index, PersistedFields persiste
     }
 
     private Optional<String> storeByCall(TreePath call) {
+        var sent = RefCall.of(index, call);
+        if (sent.isPresent()) {
+            return sent.flatMap(this::storeByDelivery);
+        }
         var method = Syntax.methodName(call);
         if (method.equals("of") && CONTAINERS.stream().anyMatch(each -> index.isMemberOf(call, each))) {
             return storeOf(call);
         }
         if (STORING_METHODS.contains(method) && index.isContextCall(call, method)) {
             return method.equals("call")
-                    ? storeForReceiver(Syntax.arguments(call).getFirst(), "a pending call")
+                    ? Optional.of("a pending call")
+                            .filter(any ->
+                                    !hasCustomCodec(Syntax.arguments(call).getFirst()))
                     : Optional.of("a reminder");
-        }
-        if (method.equals("send")
-                && Syntax.receiver(call).filter(index::isDeliveryRef).isPresent()) {
-            return Syntax.receiver(call).flatMap(each -> storeForReceiver(each, "a pending delivery"));
         }
         boolean isInsertion = INSERTIONS.contains(method)
                 && (index.isMemberOf(call, "java.util.Collection") || index.isMemberOf(call, "java.util.Map"));
         return isInsertion ? Syntax.receiver(call).flatMap(this::storeInField) : Optional.empty();
     }
 
+    private Optional<String> storeByDelivery(RefCall call) {
+        boolean isStored = call.form() == RefCall.Form.SEND
+                && index.isDeliveryRef(call.ref())
+                && call.operation()
+                        .map(Operation::message)
+                        .filter(CustomCodecs::mayApplyTo)
+                        .isEmpty()
+                && !call.refWithOperations(index).map(this::hasCustomCodec).orElseGet(() -> hasCustomCodec(call.ref()));
+        return isStored ? Optional.of("a pending delivery") : Optional.empty();
+    }
+
     /** A message is serialized with its receiver's codecs. */
-    private Optional<String> storeForReceiver(TreePath receiver, String store) {
-        boolean hasCustomCodec = index.type(receiver)
+    private boolean hasCustomCodec(TreePath ref) {
+        return index.type(ref)
                 .flatMap(RefClass::of)
-                .flatMap(each -> each.actor(elements))
-                .filter(CustomCodecs::mayApplyTo)
+                .filter(this::hasCustomCodec)
                 .isPresent();
-        return hasCustomCodec ? Optional.empty() : Optional.of(store);
+    }
+
+    private boolean hasCustomCodec(RefClass ref) {
+        return ref.actor(elements).filter(CustomCodecs::mayApplyTo).isPresent();
     }
 
     private Optional<String> storeInField(TreePath use) {

@@ -75,6 +75,42 @@ class BrokenCodeTest {
     }
 
     @Test
+    void operationsWithErrorsGetOnlyTheCompilersErrors() throws IOException {
+        var source = """
+            import dev.casty.annotation.*;
+            import java.util.*;
+
+            @Actor(methods = true)
+            final class Broken {
+                @On
+                void add(List<String> names, BrokenContext ctx) {
+                    ctx.self().missing(names);
+                    ctx.self().send().add();
+                    ctx.self().send().add(missing);
+                    ctx.self().askAsync(1, 2, 3);
+                    ctx.pipeToSelf(missing, BrokenRef::missing, Missing::add);
+                    ctx.self().as(BrokenOp.Missing.class);
+                    BrokenRef.Once loop = loop.ask(missing);
+                    BrokenRef.OneWay other = other;
+                    other.add(names);
+                }
+
+                record Ping() {}
+
+                @On(Ping.class)
+                void ping(BrokenContext ctx) {
+                    ctx.reply(missing);
+                }
+            }
+            """;
+
+        assertThat(new Code(List.of(source)).compile(folder))
+                .extracting(CompilerMessage::text)
+                .anyMatch(each -> each.contains("method missing"))
+                .noneMatch(each -> each.contains("casty-lint") || each.contains("[CASTY-06"));
+    }
+
+    @Test
     void aCheckThatThrowsIsReportedAndTheOtherChecksStillRun() throws IOException {
         Check failing = (index, actor, warnings) -> {
             throw new IllegalStateException("a bug");
@@ -84,8 +120,8 @@ class BrokenCodeTest {
 
         var messages = code.compile(
                 folder,
-                task -> task.addTaskListener(
-                        new CheckRunner(Trees.instance(task), List.of(failing, working), List.of())));
+                task -> task.addTaskListener(new CheckRunner(
+                        Trees.instance(task), task.getElements(), List.of(failing, working), List.of())));
 
         assertThat(messages)
                 .extracting(CompilerMessage::text)

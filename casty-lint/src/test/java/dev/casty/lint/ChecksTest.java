@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,9 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * In the files of {@code src/test/resources}, each line that must get a warning ends with a comment that has its code.
+ * The code may be followed by quoted fragments that the warning must contain.
  */
 class ChecksTest {
     private static final String CODE = "// CASTY-";
+    private static final Pattern FRAGMENT = Pattern.compile("\"([^\"]+)\"");
 
     private static List<CompilerMessage> messages = List.of();
 
@@ -36,7 +39,9 @@ class ChecksTest {
             sources.add(Files.readString(file));
         }
         messages = new Code(sources).compile(folder);
-        assertThat(messages).allMatch(each -> each.text().startsWith("[CASTY-06"));
+        assertThat(messages)
+                .filteredOn(each -> !each.text().startsWith("[CASTY-06"))
+                .allMatch(each -> each.text().contains("there is no casty.schema"));
     }
 
     @ParameterizedTest
@@ -50,5 +55,17 @@ class ChecksTest {
         assertThat(messages.stream().filter(each -> file.endsWith(each.file())))
                 .extracting(each -> each.line() + " " + each.text().replaceAll("(?s)^\\[(CASTY-\\d+)].*", "$1"))
                 .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void warningsContainTheQuotedFragments(Path file) throws IOException {
+        var lines = Files.readAllLines(file);
+        assertThat(messages).filteredOn(each -> file.endsWith(each.file())).allSatisfy(each -> {
+            var comment = lines.get((int) each.line() - 1).replaceFirst(".*?(" + CODE + "|$)", "");
+            FRAGMENT.matcher(comment)
+                    .results()
+                    .forEach(fragment -> assertThat(each.text()).contains(fragment.group(1)));
+        });
     }
 }

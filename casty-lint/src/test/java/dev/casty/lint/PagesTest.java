@@ -25,7 +25,7 @@ class PagesTest {
     @ValueSource(
             strings = {
                 "0601", "0602", "0603", "0604", "0605", "0606", "0607", "0608", "0610", "0611", "0612", "0613", "0614",
-                "0615", "0616", "0617", "0618", "0619", "0620"
+                "0615", "0616", "0617", "0618", "0619", "0620", "0621"
             })
     void theFailingExampleGetsTheDocumentedWarningAndTheFixedOneNone(String code) throws IOException {
         var page = Path.of("..", "docs", "errors", "CASTY-" + code + ".md");

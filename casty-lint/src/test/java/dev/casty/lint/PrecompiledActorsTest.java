@@ -58,6 +58,47 @@ class PrecompiledActorsTest {
                         second -> assertThat(second).startsWith("[CASTY-0619]").contains("Plain is not @Durable"));
     }
 
+    @Test
+    void classFilesShowTheOperationsOfAnActor(@TempDir Path folder) throws IOException {
+        var actor = """
+            import dev.casty.annotation.*;
+
+            @Actor(methods = true)
+            final class Cart {
+                @On
+                void add(java.util.List<String> articles) {}
+            }
+            """;
+        var caller = """
+            import dev.casty.annotation.*;
+            import java.util.*;
+
+            @Actor
+            final class Caller {
+                record Go(CartRef cart) {}
+
+                final List<String> articles = new ArrayList<>();
+
+                @On
+                void go(Go go) {
+                    var cart = go.cart();
+                    articles.add("tea");
+                    cart.add(articles);
+                    cart.send().add(articles);
+                    cart.send(new CartOp.Add(articles));
+                }
+            }
+            """;
+        assertThat(new Code(List.of(actor)).compile(folder)).isEmpty();
+        deleteSources(folder);
+
+        assertThat(new Code(List.of(caller)).compile(folder))
+                .extracting(CompilerMessage::text)
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("[CASTY-0608] articles is shared with Cart.add"),
+                        second -> assertThat(second).startsWith("[CASTY-0608] articles is shared with the receiver"));
+    }
+
     private static void deleteSources(Path folder) throws IOException {
         try (var sources = Files.newDirectoryStream(folder, "*.java")) {
             for (var each : sources) {

@@ -6,8 +6,6 @@ import javax.lang.model.element.TypeElement;
 
 /** Derives the names of an actor's generated ref and context. */
 public final class ActorRefs {
-    private static final String PREFIX = "dev.casty.annotation.Prefix";
-
     private ActorRefs() {}
 
     /** The qualified name of an actor's generated ref. */
@@ -21,11 +19,8 @@ public final class ActorRefs {
     }
 
     private static String prefix(TypeElement actor) {
-        var prefix = actor.getAnnotationMirrors().stream()
-                .filter(each -> Names.of(each.getAnnotationType()).equals(PREFIX))
-                .flatMap(each -> each.getElementValues().values().stream())
-                .map(each -> String.valueOf(each.getValue()))
-                .findFirst()
+        var prefix = Names.annotationValue(actor, "Prefix", "value")
+                .map(String::valueOf)
                 .orElseGet(() -> nested(actor));
         Element enclosing = actor;
         while (enclosing.getEnclosingElement() instanceof TypeElement outer) {

@@ -22,6 +22,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.Elements;
 
 /**
  * The methods of a top-level class and its nested classes, and the places where each method and variable is used. Other
@@ -29,9 +30,12 @@ import javax.lang.model.type.TypeMirror;
  */
 public final class ClassIndex {
     private final Trees trees;
+    private final Elements elements;
+    private final TreePath topLevel;
     private final Map<Element, TreePath> methods = new HashMap<>();
     private final Map<Element, List<TreePath>> uses = new HashMap<>();
     private final Map<Element, List<TreePath>> values = new HashMap<>();
+    private boolean isScanned;
 
     /**
      * A tree that is executed when some code runs.
@@ -40,9 +44,18 @@ public final class ClassIndex {
      */
     public record Reached(TreePath tree, TreePath site) {}
 
-    public ClassIndex(Trees trees, TreePath type) {
+    public ClassIndex(Trees trees, Elements elements, TreePath topLevel) {
         this.trees = trees;
-        Syntax.descendants(type).forEach(this::add);
+        this.elements = elements;
+        this.topLevel = topLevel;
+    }
+
+    /** Scans the class at the first lookup, because most classes have nothing to do with actors. */
+    private void scan() {
+        if (!isScanned) {
+            isScanned = true;
+            Syntax.descendants(topLevel).forEach(this::add);
+        }
     }
 
     private void add(TreePath path) {
@@ -70,6 +83,10 @@ public final class ClassIndex {
 
     public Trees trees() {
         return trees;
+    }
+
+    public Elements elements() {
+        return elements;
     }
 
     /** Returns the element that a tree declares or refers to. A compile error may leave it without one. */
@@ -110,11 +127,13 @@ public final class ClassIndex {
 
     /** Returns the places that mention a variable or method. */
     public List<TreePath> uses(Element element) {
+        scan();
         return uses.getOrDefault(element, List.of());
     }
 
     /** Returns the initializer of a variable and all expressions that are assigned to it. */
     public List<TreePath> values(Element variable) {
+        scan();
         return values.getOrDefault(variable, List.of());
     }
 
@@ -133,6 +152,7 @@ public final class ClassIndex {
 
     /** Returns the declaration of the method in a call or method reference, if it is in this class. */
     public Optional<TreePath> callee(TreePath call) {
+        scan();
         return Syntax.methodName(call).isEmpty()
                 ? Optional.empty()
                 : element(call).map(methods::get);

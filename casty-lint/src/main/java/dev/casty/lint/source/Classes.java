@@ -24,8 +24,12 @@ public record Classes(Elements elements, Types types) {
                 || (isInterface(other) && isExtensible(one));
     }
 
-    /** Returns the simple name of a type's class, for a message. */
+    /** Returns the simple name of a type's class, or the name of the operation whose record it is, for a message. */
     public String label(TypeMirror type) {
+        return Operation.ofMessage(elements, type).map(Operation::label).orElseGet(() -> simpleName(type));
+    }
+
+    private String simpleName(TypeMirror type) {
         return erased(type) instanceof DeclaredType declared
                 ? declared.asElement().getSimpleName().toString()
                 : erased(type).toString();

@@ -1,19 +1,23 @@
 package dev.casty.lint.source;
 
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /**
  * The syntax trees of a handler, which is a method with {@code @On}.
  *
- * @param parameter the message parameter
- * @param message the type of that parameter
+ * @param message the type of the messages that it handles, which for an operation is the generated record
+ * @param inputs the parameters that come from the sender: the message if the method takes it, or the arguments
  */
-public record Handler(TreePath method, TreePath parameter, TypeMirror message) {
+public record Handler(TreePath method, TypeMirror message, List<TreePath> inputs, Optional<Operation> operation) {
     private static final List<String> CALLED_BY_RUNTIME =
             List.of("On", "OnResult", "OnStart", "OnStop", "PreRestart", "PostRestart", "OnChildFailure");
 
@@ -29,11 +33,39 @@ public record Handler(TreePath method, TreePath parameter, TypeMirror message) {
         if (!(method.getLeaf() instanceof MethodTree tree && index.isMethodWith(method, "On"))) {
             return Optional.empty();
         }
-        return tree.getParameters().stream()
+        var inputs = tree.getParameters().stream()
                 .map(each -> new TreePath(method, each))
-                .flatMap(each -> index.element(each).map(found -> new Handler(method, each, found.asType())).stream())
-                .filter(each -> !Names.is(each.message(), Names.CONTEXT) && !Names.is(each.message(), Names.REPLY_TO))
-                .findFirst();
+                .filter(each -> index.element(each).filter(Handler::isInput).isPresent())
+                .toList();
+        var types = inputs.stream()
+                .map(each -> index.trees().getElement(each).asType())
+                .toList();
+        var named = namedMessage(index.trees().getElement(method));
+        var operation = named.isPresent() ? Optional.<Operation>empty() : operationOf(index, method, types);
+        return operation
+                .map(each -> each.message().asType())
+                .or(() -> types.stream().findFirst())
+                .or(() -> named)
+                .map(message -> new Handler(method, message, inputs, operation));
+    }
+
+    private static boolean isInput(Element parameter) {
+        return !Names.is(parameter.asType(), Names.CONTEXT) && !Names.is(parameter.asType(), Names.REPLY_TO);
+    }
+
+    private static Optional<TypeMirror> namedMessage(Element method) {
+        return Names.annotationValue(method, "On", "value")
+                .filter(each -> each instanceof TypeMirror type && type.getKind() != TypeKind.VOID)
+                .map(TypeMirror.class::cast);
+    }
+
+    /** The ref decides, because a method that overrides an inherited handler of a message is no operation. */
+    private static Optional<Operation> operationOf(ClassIndex index, TreePath method, List<TypeMirror> arguments) {
+        return ActorClasses.enclosingActor(index.trees(), method)
+                .filter(actor ->
+                        Names.annotationValue(actor, "Actor", "methods").equals(Optional.of(true)))
+                .flatMap(actor -> RefClass.ofActor(index.elements(), actor))
+                .flatMap(ref -> ref.operation(((MethodTree) method.getLeaf()).getName(), arguments));
     }
 
     /** Returns whether a method is a message handler, a result handler or a lifecycle hook. */
@@ -43,5 +75,29 @@ public record Handler(TreePath method, TreePath parameter, TypeMirror message) {
 
     public MethodTree tree() {
         return (MethodTree) method.getLeaf();
+    }
+
+    /** Returns the parameter that takes the message. An operation has none, and {@code @On(X.class)} needs none. */
+    public Optional<TreePath> parameter() {
+        return operation.isPresent() ? Optional.empty() : inputs.stream().findFirst();
+    }
+
+    /** Returns the names of the operations' records that bypass this handler, because its class has one for them. */
+    public Set<String> bypassingOperations(ClassIndex index) {
+        var owner = method.getParentPath();
+        return ((ClassTree) owner.getLeaf())
+                .getMembers().stream()
+                        .filter(each -> each != method.getLeaf())
+                        .flatMap(each -> of(index, new TreePath(owner, each)).stream())
+                        .map(Handler::message)
+                        .filter(each ->
+                                Operation.ofMessage(index.elements(), each).isPresent())
+                        .map(Names::of)
+                        .collect(Collectors.toSet());
+    }
+
+    /** Returns the name for a diagnostic. */
+    public String label() {
+        return operation.map(Operation::label).orElseGet(() -> tree().getName().toString());
     }
 }

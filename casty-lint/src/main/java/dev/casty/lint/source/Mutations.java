@@ -10,6 +10,8 @@ import com.sun.source.util.TreePath;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
@@ -53,6 +55,12 @@ public final class Mutations {
         return type.getKind() == TypeKind.ARRAY || UNSYNCHRONIZED.stream().anyMatch(each -> Names.is(type, each));
     }
 
+    /** Returns whether a variable is declared as such a type, or is assigned a value that has one. */
+    public static boolean holdsUnsynchronized(ClassIndex index, Element variable) {
+        var types = index.values(variable).stream().flatMap(each -> index.type(index.resolve(each)).stream());
+        return Stream.concat(Stream.of(variable.asType()), types).anyMatch(Mutations::isUnsynchronized);
+    }
+
     /** Returns whether an expression is the target of an assignment, increment or decrement. */
     public static boolean isAssigned(TreePath use) {
         return switch (Syntax.parent(use).getLeaf()) {
@@ -63,7 +71,7 @@ public final class Mutations {
         };
     }
 
-    /** Returns whether the container that an expression evaluates to is modified there. */
+    /** Returns whether the container that an expression evaluates to is modified there. A ref is no container. */
     public static boolean isModified(ClassIndex index, TreePath use) {
         var parent = Syntax.parent(use);
         if (parent.getLeaf() instanceof ArrayAccessTree access) {
@@ -75,7 +83,7 @@ public final class Mutations {
                     && Syntax.isChild(use, call.getArguments().getFirst());
         }
         return Syntax.callOn(use)
-                .filter(call -> MUTATOR.matcher(Syntax.methodName(call)).matches())
+                .filter(call -> MUTATOR.matcher(Syntax.methodName(call)).matches() && !RefCall.isOperation(index, call))
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package dev.casty.lint.source;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.lang.model.element.Element;
@@ -27,6 +28,16 @@ public final class Names {
     /** Returns whether an element has one of Casty's annotations, which are given by their simple names. */
     public static boolean hasAny(Element element, List<String> annotations) {
         return annotations.stream().anyMatch(each -> isAnnotated(element, each));
+    }
+
+    /** Returns the value that an element's annotation declares explicitly. The annotation is one of Casty's. */
+    public static Optional<Object> annotationValue(Element element, String annotation, String name) {
+        return element.getAnnotationMirrors().stream()
+                .filter(each -> of(each.getAnnotationType()).equals("dev.casty.annotation." + annotation))
+                .flatMap(each -> each.getElementValues().entrySet().stream())
+                .filter(each -> each.getKey().getSimpleName().contentEquals(name))
+                .map(each -> each.getValue().getValue())
+                .findFirst();
     }
 
     /** Returns the qualified name of a type's class, or an empty string if it has none. */

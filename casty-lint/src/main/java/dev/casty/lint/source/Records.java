@@ -11,8 +11,8 @@ public final class Records {
     private Records() {}
 
     /**
-     * Returns whether a type is a record that stores its arguments without copying them. That is known only if the
-     * record is being compiled and its canonical constructor is implicit.
+     * Returns whether a type is a record that stores its arguments without copying them. That is known for the
+     * record of an operation, and for a record that is being compiled and whose canonical constructor is implicit.
      */
     public static boolean storesArguments(Elements elements, Element type) {
         return type.getKind() == ElementKind.RECORD
@@ -20,11 +20,11 @@ public final class Records {
                         .anyMatch(each -> isImplicit(elements, each));
     }
 
-    /** Returns whether a record constructor was supplied by the compiler. */
+    /** Returns whether a record constructor was supplied by the compiler. A class file doesn't show that. */
     public static boolean isImplicit(Elements elements, Element constructor) {
         return constructor.getKind() == ElementKind.CONSTRUCTOR
                 && constructor.getEnclosingElement() instanceof TypeElement type
                 && type.getKind() == ElementKind.RECORD
-                && elements.getOrigin(constructor) == Elements.Origin.MANDATED;
+                && (elements.getOrigin(constructor) == Elements.Origin.MANDATED || Operation.isMessage(type));
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.lint.source;
 
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
@@ -10,6 +12,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.util.TreePath;
@@ -59,6 +62,45 @@ public final class Syntax {
         return ancestors(path)
                 .filter(each -> each.getLeaf() instanceof MethodTree)
                 .findFirst();
+    }
+
+    /** Returns the innermost statement around a tree. */
+    public static Optional<TreePath> enclosingStatement(TreePath path) {
+        return ancestors(path)
+                .filter(each -> each.getLeaf() instanceof StatementTree)
+                .findFirst();
+    }
+
+    /** Returns whether a tree is another tree, or is around it. */
+    public static boolean contains(TreePath outer, TreePath inner) {
+        return ancestors(inner).anyMatch(each -> each.getLeaf() == outer.getLeaf());
+    }
+
+    /** Returns the statements of a block or of a case with a colon, or an empty list for any other tree. */
+    public static List<? extends Tree> statementsOf(Tree parent) {
+        return switch (parent) {
+            case BlockTree block -> block.getStatements();
+            case CaseTree option when option.getCaseKind() == CaseTree.CaseKind.STATEMENT -> option.getStatements();
+            default -> List.of();
+        };
+    }
+
+    /** Returns the statements that follow a statement in its block, or an empty list for any other tree. */
+    public static List<TreePath> statementsAfter(TreePath statement) {
+        var block = statement.getParentPath();
+        return statementsOf(block.getLeaf()).stream()
+                .dropWhile(each -> each != statement.getLeaf())
+                .skip(1)
+                .map(each -> new TreePath(block, each))
+                .toList();
+    }
+
+    /** Returns whether a tree is a statement that never continues with the next one. */
+    public static boolean isJump(TreePath path) {
+        return switch (path.getLeaf().getKind()) {
+            case BREAK, CONTINUE, RETURN, THROW, YIELD -> true;
+            default -> false;
+        };
     }
 
     /** Returns whether a tree is a lambda or a class, whose code doesn't run where it is written. */
