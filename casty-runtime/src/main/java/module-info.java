@@ -36,7 +36,9 @@ module dev.casty {
     exports dev.casty.runtime.actor.send to
             dev.casty.postgres;
     exports dev.casty.runtime.actor.telemetry to
-            dev.casty.cluster;
+            dev.casty.cluster,
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.classfile to
             dev.casty.postgres,
             dev.casty.testkit;

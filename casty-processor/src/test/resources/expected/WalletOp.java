@@ -16,6 +16,11 @@ public sealed interface WalletOp extends Operation<Wallet> permits WalletOp.Depo
     @StableName("m.Wallet$Deposit")
     record Deposit(long cents, @Sensitive String card) implements WalletOp {
         @Override
+        public String name(boolean qualified) {
+            return qualified ? "m.Wallet.deposit" : "Wallet.deposit";
+        }
+
+        @Override
         public String toString() {
             return "Wallet.deposit(cents=" + this.cents + ", card=<redacted>)";
         }
@@ -26,6 +31,11 @@ public sealed interface WalletOp extends Operation<Wallet> permits WalletOp.Depo
      */
     @StableName("m.Wallet$Expire")
     record Expire() implements WalletOp {
+        @Override
+        public String name(boolean qualified) {
+            return qualified ? "m.Wallet.expire" : "Wallet.expire";
+        }
+
         @Override
         public String toString() {
             return "Wallet.expire()";

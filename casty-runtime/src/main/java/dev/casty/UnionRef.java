@@ -1,6 +1,7 @@
 package dev.casty;
 
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,8 +99,11 @@ public final class UnionRef {
                 return member;
             }
         }
-        throw new IllegalArgumentException("no member of " + this + " accepts a "
-                + message.getClass().getName() + "; add an actor that does with .or(ref)");
+        var what = message instanceof Operation<?> operation
+                ? "a call of " + operation.name(true)
+                : "a " + message.getClass().getName();
+        throw new IllegalArgumentException(
+                "no member of " + this + " accepts " + what + "; add an actor that does with .or(ref)");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.casty.micrometer;
 
 import dev.casty.SystemEvent;
+import dev.casty.spi.Operation;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.JournalWrite;
@@ -145,8 +146,14 @@ final class EventMeters implements MessageListener {
             return NONE;
         }
         return actor == null
-                ? actorNames.within(Object.class).of(value.getClass())
-                : metersOf(actor).nameOf(value.getClass());
+                ? tagOf(value, actorNames.within(Object.class))
+                : metersOf(actor).nameOf(value);
+    }
+
+    private static String tagOf(Object value, ClassTags names) {
+        return value instanceof Operation<?> operation
+                ? names.of(value.getClass(), operation.name(false))
+                : names.of(value.getClass());
     }
 
     /** The meters of one actor class. */
@@ -168,11 +175,11 @@ final class EventMeters implements MessageListener {
             EventCounter.GIVE_UPS.register(registry, actorTags);
         }
 
-        synchronized String nameOf(Class<?> type) {
-            if (names.add(type)) {
+        synchronized String nameOf(Object value) {
+            if (names.add(value.getClass())) {
                 timers.clear();
             }
-            return names.of(type);
+            return tagOf(value, names);
         }
 
         MessageTimers timersOf(MessageInfo message) {
@@ -180,11 +187,11 @@ final class EventMeters implements MessageListener {
                     ? message.name()
                     : message.message().getClass();
             var known = timers.get(key);
-            return known == null ? registerMessage(key) : known;
+            return known == null ? registerMessage(key, message.message()) : known;
         }
 
-        private synchronized MessageTimers registerMessage(Object key) {
-            var all = actorTags.and("message", key instanceof Class<?> type ? nameOf(type) : key.toString());
+        private synchronized MessageTimers registerMessage(Object key, Object message) {
+            var all = actorTags.and("message", key instanceof Class<?> ? nameOf(message) : key.toString());
             EventCounter.DEAD_LETTERS.register(registry, all);
             EventCounter.UNHANDLED.register(registry, all);
             EventCounter.LONG_HANDLERS.register(registry, all);

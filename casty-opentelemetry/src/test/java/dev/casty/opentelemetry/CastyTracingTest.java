@@ -49,6 +49,19 @@ class CastyTracingTest {
     }
 
     @Test
+    void theSpanOfAnOperationIsNamedAfterItsMethod() {
+        try (var system =
+                ActorSystem.builder().listener(CastyTracing.of(recorded.sdk)).build()) {
+            recorded.request(() -> system.actor("cart", CartRef.spec()).add("green tea"));
+        }
+
+        var span = recorded.span("Cart.add");
+        assertThat(span.getAttributes().get(stringKey("casty.message.type"))).isEqualTo("Cart.add");
+        assertThat(span.getTraceId()).isEqualTo(recorded.span("request").getTraceId());
+        assertThat(span.toString()).doesNotContain("green tea");
+    }
+
+    @Test
     void pathsCanBeLeftOut() {
         assertThat(arrive(CastyTracing.of(recorded.sdk).withoutPaths()).toString())
                 .doesNotContain("visa");

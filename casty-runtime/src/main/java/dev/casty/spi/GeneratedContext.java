@@ -241,8 +241,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
 
     /** Creates the exception for a reminder whose message is not serializable and therefore can't be stored. */
     protected static MessageHasNoCodecException noCodecOf(Object message) {
-        return new MessageHasNoCodecException("a " + message.getClass().getName()
-                + " is not serializable, so it can't be a reminder's message; use a record of serializable types");
+        var what = message instanceof Operation<?> operation
+                ? "a call of " + operation.name(true)
+                : "a " + message.getClass().getName();
+        return new MessageHasNoCodecException(
+                what + " is not serializable, so it can't be a reminder's message; use a record of serializable types");
     }
 
     private static Duration requirePositive(Duration interval) {

@@ -187,8 +187,8 @@ public abstract class GeneratedRef implements ActorRef {
     @Override
     public final <M> Recipient<M> as(Class<M> message) {
         if (!type().messages().takesAll(Objects.requireNonNull(message, "type"))) {
-            throw new IllegalArgumentException(
-                    this + " does not accept every " + message.getName() + "; it accepts " + type().messages());
+            throw new IllegalArgumentException(this + " does not accept every " + MessageSet.className(message)
+                    + "; it accepts " + type().messages());
         }
         return new Narrowed<>(this);
     }

@@ -66,7 +66,7 @@ public abstract class GeneratedUnion {
             }
         }
         if (!List.of(spanning).contains(type)) {
-            throw new IllegalArgumentException(this + " does not accept every " + type.getName());
+            throw new IllegalArgumentException(this + " does not accept every " + MessageSet.className(type));
         }
         return new NarrowedUnion<>(untyped());
     }

@@ -1,7 +1,10 @@
 package dev.casty.spi;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,6 +19,7 @@ public final class MessageSet {
     private final Class<?>[] messages;
     private final Class<?>[] replies;
     private final Set<Class<?>> supertypes;
+    private final Map<Class<?>, String> operations;
 
     /** An open-addressing table whose size is a power of two. It is at most half full, which keeps probes short. */
     private final Class<?>[] keys;
@@ -26,6 +30,7 @@ public final class MessageSet {
         messages = builder.messages.toArray(Class<?>[]::new);
         replies = builder.replies.toArray(Class<?>[]::new);
         supertypes = Set.copyOf(builder.supertypes);
+        operations = Map.copyOf(builder.operations);
         int size = Integer.highestOneBit(Math.max(1, messages.length)) * 4;
         keys = new Class<?>[size];
         numbers = new int[size];
@@ -89,6 +94,14 @@ public final class MessageSet {
         return replies[message];
     }
 
+    /**
+     * Returns the name of the operation with this number, such as {@code "Cart.add"}, unless the message is not one of
+     * the actor's own operations. For an instance, use {@link Operation#name}.
+     */
+    public Optional<String> operationOf(int message) {
+        return Optional.ofNullable(operations.get(messages[message]));
+    }
+
     /** Returns the number of message classes. */
     public int size() {
         return messages.length;
@@ -97,7 +110,12 @@ public final class MessageSet {
     /** Returns the names of the message classes, for error messages. */
     @Override
     public String toString() {
-        return List.of(messages).stream().map(Class::getName).collect(Collectors.joining(", "));
+        return List.of(messages).stream().map(MessageSet::className).collect(Collectors.joining(", "));
+    }
+
+    /** Names the record of an operation as a class literal does. */
+    static String className(Class<?> message) {
+        return Operation.class.isAssignableFrom(message) ? message.getCanonicalName() : message.getName();
     }
 
     /** A builder for a {@link MessageSet}. Messages are numbered in the order in which they are added. */
@@ -105,6 +123,7 @@ public final class MessageSet {
         private final List<Class<?>> messages = new ArrayList<>();
         private final List<Class<?>> replies = new ArrayList<>();
         private final List<Class<?>> supertypes = new ArrayList<>();
+        private final Map<Class<?>, String> operations = new HashMap<>();
 
         private Builder() {}
 
@@ -116,6 +135,12 @@ public final class MessageSet {
             messages.add(message);
             replies.add(reply);
             return this;
+        }
+
+        /** Like {@link #message}, for the record of an operation with a name such as {@code "Cart.add"}. */
+        public Builder operation(Class<?> message, Class<?> reply, String name) {
+            operations.put(message, name);
+            return message(message, reply);
         }
 
         /** Adds a supertype of messages whose instances the actor all accepts. */

@@ -28,8 +28,15 @@ public final class ClassTags {
 
     /** Notes a class, and returns its current name. */
     public String of(Class<?> type) {
+        return of(type, shortName(type));
+    }
+
+    /** Like {@link #of(Class)}, for a class that has another name, such as the operation {@code Cart.add}. */
+    public String of(Class<?> type, String name) {
         add(type);
-        return namesakesOf(type).size() > 1 ? type.getName().replace('$', '.') : shortName(type);
+        var full = type.getName();
+        var packagePrefix = full.substring(0, full.lastIndexOf('.') + 1).replace('$', '.');
+        return namesakesOf(type).size() > 1 ? packagePrefix + name : name;
     }
 
     /** Returns the names of an actor's messages and exceptions, which have to be unique only within its class. */

@@ -45,8 +45,9 @@ public interface MessageInfo {
     Object message();
 
     /**
-     * Returns the message's class name without its package, such as {@code "Cart.Add"}, or {@code "pipeToSelf"} for a
-     * continuation. These names have low cardinality, so they are suitable as metric tags.
+     * Returns the message's class name without its package, such as {@code "Cart.Add"}. An operation is named after its
+     * method, as in {@code "Cart.add"}, and a continuation is {@code "pipeToSelf"}. These names have low cardinality,
+     * so they are suitable as metric tags.
      */
     String name();
 

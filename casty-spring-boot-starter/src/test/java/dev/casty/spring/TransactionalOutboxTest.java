@@ -103,6 +103,22 @@ class TransactionalOutboxTest {
     }
 
     @Test
+    void anOperationIsSentThroughTheOutboxAndAnAskShowsHow() {
+        contexts.withBean(Till.Bank.class, () -> (customer, cents) -> "paid").run(context -> {
+            var wallet = WalletRef.of(context.getBean(ActorSystem.class), "ada");
+            transactions.executeWithoutResult(transaction -> {
+                var delivered = context.getBean(TransactionalOutbox.class).deliverTo(wallet);
+
+                assertThatThrownBy(() -> delivered.deposit(7))
+                        .hasMessageEndingWith("write deliverTo(...).send().deposit(...)");
+                delivered.send().deposit(5);
+            });
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> wallet.balance() == 5);
+        });
+    }
+
+    @Test
     void aMessageSharesTheOutcomeOfItsOwnTransaction() {
         transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         contexts.run(context -> {

@@ -5,6 +5,7 @@ import dev.casty.ReplyTo;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Outcome;
+import dev.casty.testkit.lookup.MessageNames;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.stub.StubActor;
 import java.time.Duration;
@@ -139,8 +140,8 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
             return null;
         }
         throw new IllegalStateException("the fake of " + name() + " has no answer to "
-                + message.getClass().getSimpleName() + ": stub one with answer("
-                + message.getClass().getSimpleName() + ".class, ...)");
+                + MessageNames.of(message) + ": stub one with answer("
+                + MessageNames.classLiteral(message) + ", ...)");
     }
 
     private <M> @Nullable Object answerBy(Rule<M> rule, Object message) throws Throwable {
@@ -151,9 +152,8 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
         var reply = answer.to(rule.type().cast(message));
         var expected = messages().replyOf(numberOf(message));
         if (reply != null && expected != void.class && !expected.isInstance(reply)) {
-            throw new AssertionError(
-                    "the fake of " + name() + " answers " + message.getClass().getSimpleName() + " with a "
-                            + reply.getClass().getSimpleName() + ", but the reply type is " + expected.getSimpleName());
+            throw new AssertionError("the fake of " + name() + " answers " + MessageNames.of(message) + " with a "
+                    + reply.getClass().getSimpleName() + ", but the reply type is " + expected.getSimpleName());
         }
         return reply;
     }

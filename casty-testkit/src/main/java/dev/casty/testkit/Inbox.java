@@ -1,5 +1,6 @@
 package dev.casty.testkit;
 
+import dev.casty.testkit.lookup.MessageNames;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.trace.Redaction;
 import java.time.Duration;
@@ -66,7 +67,7 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
      * @throws AssertionError if no message arrives in time, or if it has a different type
      */
     public final <T extends M> T expect(Class<T> type, Duration within) {
-        var expected = "a " + Objects.requireNonNull(type, "type").getSimpleName();
+        var expected = MessageNames.anyOf(Objects.requireNonNull(type, "type"));
         var message = take(expected, within);
         if (!type.isInstance(message)) {
             throw unexpected(expected, message);
@@ -93,10 +94,10 @@ public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbo
      * @throws AssertionError if no such message arrives within 5 s in total
      */
     public final <T extends M> T skipTo(Class<T> type) {
-        Objects.requireNonNull(type, "type");
+        var expected = MessageNames.anyOf(Objects.requireNonNull(type, "type"));
         long end = scheduler.now() + DEFAULT_TIMEOUT.toNanos();
         while (true) {
-            var message = take("a " + type.getSimpleName(), Duration.ofNanos(end - scheduler.now()));
+            var message = take(expected, Duration.ofNanos(end - scheduler.now()));
             if (type.isInstance(message)) {
                 return type.cast(message);
             }

@@ -4,6 +4,7 @@ import dev.casty.cluster.link.SentType;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.runtime.storage.StableHash;
@@ -68,7 +69,7 @@ public final class MessageTable {
         int number = numberOf(message);
         if (number < 0) {
             throw new CodecException(
-                    "the recipient does not accept " + message.getClass().getName() + "; expected " + this);
+                    "the recipient does not accept " + Descriptions.qualifiedName(message) + "; expected " + this);
         }
         return number;
     }

@@ -7,6 +7,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
 import dev.casty.SystemEvent;
 import dev.casty.dashboard.web.Json;
+import dev.casty.spi.Operation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -164,7 +165,11 @@ final class EventHistory implements AutoCloseable {
     }
 
     private static String nameOf(@Nullable Object message) {
-        return message == null ? "" : ClassNames.of(message.getClass());
+        return switch (message) {
+            case null -> "";
+            case Operation<?> operation -> operation.name(false);
+            default -> ClassNames.of(message.getClass());
+        };
     }
 
     private static String textOf(Throwable thrown) {

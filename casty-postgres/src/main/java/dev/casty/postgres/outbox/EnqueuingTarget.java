@@ -8,6 +8,7 @@ import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.runtime.actor.send.TransactionBlock;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
 import java.sql.Connection;
@@ -83,17 +84,18 @@ public record EnqueuingTarget(
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        throw noReplies();
+        throw noReplies(message);
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-        throw noReplies();
+        throw noReplies(message);
     }
 
-    private UnsupportedOperationException noReplies() {
+    private UnsupportedOperationException noReplies(Object message) {
         return new UnsupportedOperationException(receiver
-                + " can't be asked through the outbox, because it gets the message only after the commit. Use send");
+                + " can't be asked through the outbox, because it gets the message only after the commit. "
+                + Descriptions.howToSend(message).orElse("Use send"));
     }
 
     @Override

@@ -115,12 +115,17 @@ final class DispatchWriter {
     // MessageSet.builder()
     //         .message(CartMessage.AddItem.class, void.class)
     //         .message(CartMessage.GetTotal.class, Double.class)
+    //         .operation(CartOp.Checkout.class, Integer.class, "Cart.checkout")
     //         .supertype(CartMessage.class)
     //         .build()
     private static CodeBlock messages(ActorModel actor) {
         var code = CodeBlock.builder().add("$T.builder()$>$>", RuntimeTypes.MESSAGE_SET);
         for (var each : actor.protocol().messages()) {
-            code.add("\n.message($T.class, $T.class)", each.name(), replyClass(each.reply()));
+            if (each.operation() == null) {
+                code.add("\n.message($T.class, $T.class)", each.name(), replyClass(each.reply()));
+            } else {
+                code.add("\n.operation($T.class, $T.class, $S)", each.name(), replyClass(each.reply()), each.label());
+            }
         }
         for (var each : actor.protocol().supertypes()) {
             code.add("\n.supertype($T.class)", each.name());

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.durable.Turn;
@@ -438,17 +439,19 @@ final class CellEffects implements EffectHost {
 
         @Override
         public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-            throw noReply();
+            throw noReply(message);
         }
 
         @Override
         public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-            throw noReply();
+            throw noReply(message);
         }
 
-        private UnsupportedOperationException noReply() {
-            return new UnsupportedOperationException("a delivery can't be asked, because its sender may restart before"
-                    + " the reply: have " + receiver + " deliver a message back, or ask it without deliverTo");
+        private UnsupportedOperationException noReply(Object message) {
+            var problem = "a delivery can't be asked, because its sender may restart before the reply";
+            return new UnsupportedOperationException(Descriptions.howToSend(message)
+                    .map(advice -> problem + ". " + advice)
+                    .orElse(problem + ": have " + receiver + " deliver a message back, or ask it without deliverTo"));
         }
 
         @Override

@@ -468,7 +468,7 @@ final class HandlerInvoker {
             return last;
         }
         if (!(element instanceof Envelope envelope)) {
-            return counters.add(type, element.getClass());
+            return counters.add(type, element);
         }
         if (envelope instanceof Barrier || envelope instanceof StateMergeRequest) {
             return last;
@@ -476,7 +476,7 @@ final class HandlerInvoker {
         var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
         return message instanceof SystemMessage || message instanceof RuntimeRequest || message instanceof CallSignal
                 ? last
-                : counters.add(type, message.getClass());
+                : counters.add(type, message);
     }
 
     // ---- stopped actors

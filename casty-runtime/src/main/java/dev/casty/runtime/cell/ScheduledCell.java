@@ -645,6 +645,11 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
     }
 
     @Override
+    public final String nameOf(Object message) {
+        return Descriptions.qualifiedName(message);
+    }
+
+    @Override
     public final void onLongRun(long nanos) {
         var message = current();
         if (nanos < 2 * SECOND_NANOS) {

@@ -146,9 +146,7 @@ final class SlowHandlerDetector {
             return;
         }
         var actor = task.toString();
-        var activity = message == null
-                ? "its recovery, its constructor or a hook"
-                : message.getClass().getName();
+        var activity = message == null ? "its recovery, its constructor or a hook" : task.nameOf(message);
         var since = Instant.now().minus(time).truncatedTo(ChronoUnit.SECONDS);
         pendingLogs.add(() -> LoggerFactory.getLogger(SlowHandlerDetector.class)
                 .warn(

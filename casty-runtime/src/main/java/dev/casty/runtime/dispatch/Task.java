@@ -23,6 +23,11 @@ public interface Task {
         return null;
     }
 
+    /** Returns the name of a message from {@link #current()}, for a log line. */
+    default String nameOf(Object message) {
+        return message.getClass().getName();
+    }
+
     /** Called once per second while the same handler keeps running. Runs on another thread, and must not block. */
     default void onLongRun(long nanos) {}
 }

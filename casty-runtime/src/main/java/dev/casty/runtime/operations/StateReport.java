@@ -7,10 +7,12 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.StoredNames;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.parts.LoggedEvents;
+import dev.casty.spi.ActorType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds an {@link ActorState} from journal entries. */
 final class StateReport {
@@ -53,7 +56,7 @@ final class StateReport {
             int later = entries.size() - 1 - index;
             if (later < MAX_CHANGES) {
                 var changed = StateDisplay.fields(state, written.fields(), sensitive);
-                history.add(describe(stored.sequence() - later, entry, changed, written.parts()));
+                history.add(describe(stored.sequence() - later, entry, changed, written.parts(), type));
             }
         }
         names.removeIf(each -> !isField(each, state));
@@ -66,7 +69,7 @@ final class StateReport {
                 StateDisplay.fields(state, names, sensitive),
                 history,
                 newest(requestsOf(path, state, actors))
-                        .map(StateReport::describe)
+                        .map(each -> describe(each, type))
                         .toList(),
                 newest(state.parts()
                                 .events(() -> LoggedEvents.sourceOf(
@@ -93,21 +96,22 @@ final class StateReport {
         return name.equals(StoredState.BEHAVIORS) ? state.hasBehaviors() : !name.equals(EntryWriter.VERSION);
     }
 
-    private static ActorState.Change describe(long number, Entry entry, List<StateField> changed, Set<String> parts) {
+    private static ActorState.Change describe(
+            long number, Entry entry, List<StateField> changed, Set<String> parts, @Nullable ActorType<?, ?> type) {
         var stamp = EntryStamp.of(entry.payload());
         return new ActorState.Change(
                 new StateHistory.Step(number, entry.kind() == Entry.Kind.SNAPSHOT, entry.payload().length, changed, ""),
                 stamp == null ? null : Instant.ofEpochMilli(stamp.millis()),
-                stamp == null ? "" : stamp.message(),
+                stamp == null ? "" : StoredNames.ofStamp(stamp.message(), type),
                 parts.stream()
                         .filter(PART_NAMES::containsKey)
                         .map(PART_NAMES::get)
                         .toList());
     }
 
-    private static ActorState.HandledRequest describe(StoredParts.Request request) {
+    private static ActorState.HandledRequest describe(StoredParts.Request request, @Nullable ActorType<?, ?> type) {
         return new ActorState.HandledRequest(
-                request.kind(), StoredState.withoutPackage(request.type()), request.outcome(), request.expiry());
+                request.kind(), StoredNames.ofMessage(request.type(), type), request.outcome(), request.expiry());
     }
 
     private static <T> Stream<T> newest(List<T> all) {

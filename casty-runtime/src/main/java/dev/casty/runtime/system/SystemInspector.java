@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the {@link Inspector} API for the actors and the journal of the local system. */
@@ -162,15 +161,12 @@ final class SystemInspector implements Inspector {
         var actor = tree.find(Objects.requireNonNull(path, "path"));
         // The search for an unknown class is slow, and each entry would repeat it.
         var classes = new ActorClasses(environment::types);
-        Function<String, @Nullable Set<String>> sensitive = storedType -> {
-            var type = actor == null ? classes.find(storedType) : actor.actorType();
-            return type == null ? null : type.sensitive();
-        };
+        var running = actor == null ? null : actor.actorType();
         return read(path, actor)
                 .thenApplyAsync(
                         stored -> stored.entries().isEmpty()
                                 ? Optional.empty()
-                                : Optional.of(StateDisplay.history(stored, sensitive)),
+                                : Optional.of(StateDisplay.history(stored, running, classes::find)),
                         platform.callbacks());
     }
 

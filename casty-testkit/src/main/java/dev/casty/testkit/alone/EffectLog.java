@@ -3,6 +3,7 @@ package dev.casty.testkit.alone;
 import dev.casty.ActorFailedException;
 import dev.casty.Cancellable;
 import dev.casty.testkit.Answer;
+import dev.casty.testkit.lookup.MessageNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,8 +65,7 @@ final class EffectLog {
                 }
             }
         }
-        var name = message.getClass().getSimpleName();
-        throw new IllegalStateException("the ask of " + path + " with " + name
-                + " has no stubbed reply: add one with answer(" + name + ".class, ...)");
+        throw new IllegalStateException("the ask of " + path + " with " + MessageNames.of(message)
+                + " has no stubbed reply: add one with answer(" + MessageNames.classLiteral(message) + ", ...)");
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.testkit.alone;
 
 import dev.casty.ActorSystem;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,12 +16,17 @@ record RecordingDeliveryTarget(RecordingTarget to) implements Target {
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        throw new UnsupportedOperationException("a ref from deliverTo(...) supports only send");
+        throw noReply(message);
     }
 
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-        throw new UnsupportedOperationException("a ref from deliverTo(...) supports only send");
+        throw noReply(message);
+    }
+
+    private static UnsupportedOperationException noReply(Object message) {
+        return new UnsupportedOperationException("a ref from deliverTo(...) supports only send"
+                + Descriptions.howToSend(message).map(advice -> ". " + advice).orElse(""));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.testkit.scheduler;
 
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
+import dev.casty.testkit.lookup.MessageNames;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +120,7 @@ public final class SimulatedThread extends Runner {
             return "";
         }
         var message = work.current();
-        return work + (message == null ? "" : " for " + message.getClass().getSimpleName());
+        return work + (message == null ? "" : " for " + MessageNames.of(message));
     }
 
     public Thread thread() {

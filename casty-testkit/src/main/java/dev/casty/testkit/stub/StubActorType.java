@@ -91,7 +91,10 @@ final class StubActorType<R extends ActorRef> extends ActorType<StubActor<R>, R>
 
         @Override
         public String handlerOf(int message) {
-            return "a test's " + original.messages().classOf(message).getSimpleName();
+            var messages = original.messages();
+            return "a test's "
+                    + messages.operationOf(message)
+                            .orElse(messages.classOf(message).getSimpleName());
         }
 
         @Override

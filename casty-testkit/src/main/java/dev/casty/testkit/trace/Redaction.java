@@ -7,8 +7,10 @@ import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
+import dev.casty.spi.Operation;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.testkit.lookup.ActorTypeLookup;
+import dev.casty.testkit.lookup.MessageNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,22 +63,28 @@ public final class Redaction {
     }
 
     private static String format(Object value, Object request, boolean isReply, List<ActorType<?, ?>> types) {
-        var name = value.getClass().getSimpleName();
         boolean isEncodable = false;
         for (var type : types) {
             int number = type.messages().indexOf(request.getClass());
             if (number >= 0 && hasCodecs(type)) {
                 var redacted = redacted(value, type, number, isReply);
                 if (redacted.isPresent()) {
-                    return redacted.get() instanceof Value.Entries ? name + text(redacted.get()) : text(redacted.get());
+                    return redacted.get() instanceof Value.Entries components
+                            ? withName(value, contents(components))
+                            : text(redacted.get());
                 }
                 isEncodable |= type.codecs().isEncodable(number);
             }
         }
         if (SensitiveTypes.mayOccurIn(value)) {
-            return name + "[" + HIDDEN + "]";
+            return withName(value, HIDDEN);
         }
         return isEncodable ? ownText(value) : cutAtSensitiveName(ownText(value));
+    }
+
+    /** Follows the {@code toString()} of an operation or a record. */
+    private static String withName(Object value, String contents) {
+        return MessageNames.of(value) + (value instanceof Operation<?> ? "(" + contents + ")" : "[" + contents + "]");
     }
 
     private static boolean hasCodecs(ActorType<?, ?> type) {
@@ -109,14 +117,17 @@ public final class Redaction {
             case Value.Hidden hidden -> HIDDEN;
             case Value.Literal literal -> literal.text();
             case Value.Text string -> string.text() + (string.omitted() > 0 ? "..." : "");
-            case Value.Items items -> list(items.values().stream().map(Redaction::text), items.omitted());
-            case Value.Entries map ->
-                list(map.entries().stream().map(each -> text(each.key()) + "=" + text(each.value())), map.omitted());
+            case Value.Items items -> "[" + list(items.values().stream().map(Redaction::text), items.omitted()) + "]";
+            case Value.Entries map -> "[" + contents(map) + "]";
         };
     }
 
+    private static String contents(Value.Entries map) {
+        return list(map.entries().stream().map(each -> text(each.key()) + "=" + text(each.value())), map.omitted());
+    }
+
     private static String list(Stream<String> elements, long omitted) {
-        return elements.collect(joining(", ", "[", omitted > 0 ? ", and " + omitted + " more]" : "]"));
+        return elements.collect(joining(", ", "", omitted > 0 ? ", and " + omitted + " more" : ""));
     }
 
     /** The default {@code toString()} is replaced, because its hash code differs between runs. */
@@ -126,7 +137,7 @@ public final class Redaction {
             var text = Objects.requireNonNullElse(value.toString(), "null");
             return text.startsWith(type.getName() + "@") ? type.getSimpleName() : text;
         } catch (RuntimeException e) {
-            return type.getSimpleName();
+            return MessageNames.of(value);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
+import dev.casty.testkit.lookup.MessageNames;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -118,11 +119,9 @@ public final class TraceRecorder implements MessageListener {
             case SystemEvent.HookFailed failed ->
                 trace.note(name + " fails in " + failed.hook() + ": " + ValueFormatter.failure(failed.cause()));
             case SystemEvent.DeadLetter letter ->
-                trace.note(
-                        name + " does not get " + letter.message().getClass().getSimpleName() + ": " + letter.reason());
+                trace.note(name + " does not get " + MessageNames.of(letter.message()) + ": " + letter.reason());
             case SystemEvent.Unhandled unhandled ->
-                trace.note(name + " has no handler for "
-                        + unhandled.message().getClass().getSimpleName());
+                trace.note(name + " has no handler for " + MessageNames.of(unhandled.message()));
             case SystemEvent.VersionOverwritten lost -> trace.note(name + " loses changes: " + lost.lost());
             case SystemEvent.ActorRestarted restarted -> {} // actorStarted() records the restart
             case SystemEvent.MailboxHighWater full -> {}

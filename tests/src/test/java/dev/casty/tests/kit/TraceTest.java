@@ -146,6 +146,29 @@ class TraceTest {
     }
 
     @Test
+    void operationsAppearAsCallsWithoutTheirSensitiveArguments() throws Throwable {
+        var trace = traceOf(Simulation.class, sim -> {
+            var ada = sim.actor("ada", PurseRef.spec());
+            ada.once("first").deposit(50, CARD);
+            ada.register("visa", new Purse.Card("Ada", CARD));
+            ada.pay(sim.actor("shop", PurseRef.spec()), 30);
+            sim.runUntilIdle();
+            sim.system().stop(ada);
+            sim.runUntilIdle();
+            ada.send().deposit(1, CARD);
+            sim.runUntilIdle();
+        });
+
+        assertThat(trace)
+                .containsSubsequence(
+                        "test -> /ada Purse.deposit(cents=50, card=...) = 50",
+                        "Purse.register(name=visa, owned=[holder=Ada, pan=...])",
+                        "/ada -> /shop Purse.credit(cents=30)",
+                        "/ada does not get Purse.deposit: ")
+                .doesNotContain(SECRET, "PurseOp");
+    }
+
+    @Test
     void sensitiveValuesAreRedactedWhereverTheyOccur() throws Throwable {
         var trace = traceOf(Simulation.class, sim -> {
             var gateway = sim.actor("gateway", TracedGatewayRef.spec());

@@ -6,6 +6,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.SourceFile;
@@ -71,7 +72,20 @@ public final class OperationRecordsWriter {
                 .addModifiers(Modifier.PUBLIC, Modifier.STATIC)
                 .recordConstructor(constructor.build())
                 .addSuperinterface(operation.record().topLevelClassName())
+                .addMethod(name(operation))
                 .addMethod(describe(operation))
+                .build();
+    }
+
+    // @Override
+    // public String name(boolean qualified) {
+    //     return qualified ? "shop.Cart.add" : "Cart.add";
+    // }
+    private static MethodSpec name(Operation operation) {
+        var qualified = operation.holder().canonicalName() + "." + operation.name();
+        return SourceFile.overriding("name", ClassName.get(String.class))
+                .addParameter(TypeName.BOOLEAN, "qualified")
+                .addStatement("return qualified ? $S : $S", qualified, operation.label())
                 .build();
     }
 

@@ -1,6 +1,9 @@
 package dev.casty.runtime.actor.telemetry;
 
+import dev.casty.spi.OnceKey;
+import dev.casty.spi.Operation;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Formats message types and exceptions for use in log lines and error messages. */
 public final class Descriptions {
@@ -9,11 +12,29 @@ public final class Descriptions {
 
     private Descriptions() {}
 
-    /** Returns the name of a message's class, without its package. */
+    /** Returns the name of an operation, or that of any other message's class, without its package. */
     public static String name(Object message) {
-        var type = message.getClass();
-        var full = type.getName();
-        return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
+        return message instanceof Operation<?> operation
+                ? operation.name(false)
+                : TypeNames.shortName(message.getClass());
+    }
+
+    /** Like {@link #name}, with the package. */
+    public static String qualifiedName(Object message) {
+        return message instanceof Operation<?> operation
+                ? operation.name(true)
+                : message.getClass().getName();
+    }
+
+    /** Explains how to send an operation that was asked of a one-way ref. Returns empty for any other message. */
+    public static Optional<String> howToSend(Object asked) {
+        var message = asked instanceof OnceKey.Request once ? once.message() : asked;
+        if (!(message instanceof Operation<?> operation)) {
+            return Optional.empty();
+        }
+        var name = operation.name(false);
+        var method = name.substring(name.lastIndexOf('.') + 1);
+        return Optional.of("To deliver a call of " + name + ", write deliverTo(...).send()." + method + "(...)");
     }
 
     /** Returns an exception's {@code toString()}, or a fallback if that method throws. */

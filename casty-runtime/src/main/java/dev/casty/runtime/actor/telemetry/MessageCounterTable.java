@@ -29,11 +29,13 @@ public class MessageCounterTable {
 
         private final ActorType<?, ?> actor;
         private final Class<?> message;
+        private final String name;
         private final long[] count = new long[2 * MIDDLE + 1];
 
-        Counter(ActorType<?, ?> actor, Class<?> message) {
+        Counter(ActorType<?, ?> actor, Object first) {
             this.actor = actor;
-            this.message = message;
+            message = first.getClass();
+            name = TypeNames.of(first);
         }
 
         Class<?> actor() {
@@ -42,6 +44,10 @@ public class MessageCounterTable {
 
         Class<?> message() {
             return message;
+        }
+
+        String name() {
+            return name;
         }
 
         long count() {
@@ -66,17 +72,17 @@ public class MessageCounterTable {
      *
      * @return the counter to increment directly for further messages of the same kind, or null if that isn't allowed
      */
-    public @Nullable Counter add(ActorType<?, ?> actor, Class<?> message) {
+    public @Nullable Counter add(ActorType<?, ?> actor, Object message) {
         var counter = counters[last];
-        if (counter == null || counter.message != message || counter.actor != actor) {
+        if (counter == null || counter.message != message.getClass() || counter.actor != actor) {
             counter = find(actor, message);
         }
         counter.increment();
         return counter;
     }
 
-    private Counter find(ActorType<?, ?> actor, Class<?> message) {
-        int slot = slot(counters, actor, message);
+    private Counter find(ActorType<?, ?> actor, Object message) {
+        int slot = slot(counters, actor, message.getClass());
         var counter = counters[slot];
         if (counter != null) {
             last = slot;
@@ -124,7 +130,7 @@ public class MessageCounterTable {
     /** The table that all threads without their own share. */
     static final class Shared extends MessageCounterTable {
         @Override
-        public synchronized @Nullable Counter add(ActorType<?, ?> actor, Class<?> message) {
+        public synchronized @Nullable Counter add(ActorType<?, ?> actor, Object message) {
             super.add(actor, message);
             return null;
         }

@@ -82,10 +82,10 @@ final class MessageCounters {
     }
 
     private static Map<String, String> tagsOf(MessageCounterTable.Counter counter, ClassTags tags) {
-        boolean isContinuation = TypeNames.of(counter.message()).equals(TypeNames.CONTINUATION);
+        boolean isContinuation = counter.name().equals(TypeNames.CONTINUATION);
         var message = isContinuation
                 ? TypeNames.CONTINUATION
-                : tags.within(counter.actor()).of(counter.message());
+                : tags.within(counter.actor()).of(counter.message(), counter.name());
         return Map.of("actor", tags.of(counter.actor()), "message", message);
     }
 }

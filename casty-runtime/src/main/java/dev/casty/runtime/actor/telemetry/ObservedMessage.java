@@ -157,7 +157,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
 
     @Override
     public String name() {
-        return kind == Kind.CONTINUATION ? TypeNames.CONTINUATION : TypeNames.of(message.getClass());
+        return kind == Kind.CONTINUATION ? TypeNames.CONTINUATION : TypeNames.of(message);
     }
 
     @Override

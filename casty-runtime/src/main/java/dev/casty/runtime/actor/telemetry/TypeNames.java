@@ -1,8 +1,9 @@
 package dev.casty.runtime.actor.telemetry;
 
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.spi.Operation;
 
-/** A cache of class names without their packages. */
+/** The names of messages without their packages, cached by class. */
 final class TypeNames extends ClassValue<String> {
     /** The name of a continuation, which is the only envelope that isn't named after its content. */
     static final String CONTINUATION = "pipeToSelf";
@@ -11,15 +12,16 @@ final class TypeNames extends ClassValue<String> {
 
     private TypeNames() {}
 
-    static String of(Class<?> type) {
-        return ALL.get(type);
+    static String of(Object message) {
+        return message instanceof Operation<?> operation ? operation.name(false) : ALL.get(message.getClass());
     }
 
     @Override
     protected String computeValue(Class<?> type) {
-        if (Envelope.class.isAssignableFrom(type)) {
-            return CONTINUATION;
-        }
+        return Envelope.class.isAssignableFrom(type) ? CONTINUATION : shortName(type);
+    }
+
+    static String shortName(Class<?> type) {
         var full = type.getName();
         return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
     }

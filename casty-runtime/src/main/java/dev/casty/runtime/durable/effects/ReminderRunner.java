@@ -199,7 +199,7 @@ final class ReminderRunner {
         @Override
         protected Subject subject() {
             return new Subject(
-                    keyOf(reminder), activation.path, reminder.message().simpleName());
+                    keyOf(reminder), activation.path, reminder.message().nameFor(activation.type()));
         }
 
         /** Each tick is an effect of its own. */

@@ -181,7 +181,7 @@ final class ReplyAnnouncer {
 
         private void failed(Throwable cause) {
             var subject = new Subject(
-                    failureKey(), callerPath, "the reply to " + call.message().simpleName());
+                    failureKey(), callerPath, "the reply to " + call.message().nameFor(activation.type()));
             retry.setWithin(activation.failures.missed(subject, cause).waitNanos(activation.nanoTime()));
         }
     }

@@ -4,8 +4,11 @@ import dev.casty.codec.CodecException;
 import dev.casty.inspect.PendingWork;
 import dev.casty.inspect.PendingWork.Delivery;
 import dev.casty.inspect.PendingWork.Reminder;
+import dev.casty.runtime.durable.format.StoredNames;
+import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Builds an actor's {@link PendingWork} (reminders, deliveries and dead letters) from its stored state. */
 final class PendingWorkReader {
@@ -14,15 +17,17 @@ final class PendingWorkReader {
 
     private PendingWorkReader() {}
 
-    static PendingWork of(StoredParts parts) {
+    /** {@code classes} finds the class of a delivery's receiver by its stable name. */
+    static PendingWork of(
+            StoredParts parts, @Nullable ActorType<?, ?> type, Function<String, @Nullable ActorType<?, ?>> classes) {
         try {
             var reminders = parts.reminders();
             var deliveries = parts.deliveries();
             var deadLetters = parts.deadLetters();
             return new PendingWork(
-                    first(reminders, PendingWorkReader::reminder),
-                    first(deliveries, PendingWorkReader::delivery),
-                    first(deadLetters, PendingWorkReader::delivery),
+                    first(reminders, each -> reminder(each, type)),
+                    first(deliveries, each -> delivery(each, classes)),
+                    first(deadLetters, each -> delivery(each, classes)),
                     omitted(reminders) + omitted(deliveries) + omitted(deadLetters));
         } catch (CodecException e) {
             return PendingWork.NONE; // the history's steps report the error
@@ -37,11 +42,13 @@ final class PendingWorkReader {
         return Math.max(0, all.size() - MAX_SHOWN);
     }
 
-    private static Reminder reminder(StoredParts.PendingReminder each) {
-        return new Reminder(each.message().id(), each.message().simpleName(), each.due(), each.interval());
+    private static Reminder reminder(StoredParts.PendingReminder each, @Nullable ActorType<?, ?> type) {
+        var message = StoredNames.ofMessage(each.message().type(), type);
+        return new Reminder(each.message().id(), message, each.due(), each.interval());
     }
 
-    private static Delivery delivery(StoredParts.Delivery each) {
-        return new Delivery(each.message().id(), each.receiver(), each.message().simpleName(), each.reason());
+    private static Delivery delivery(StoredParts.Delivery each, Function<String, @Nullable ActorType<?, ?>> classes) {
+        var message = StoredNames.ofMessage(each.message().type(), classes.apply(each.receiverType()));
+        return new Delivery(each.message().id(), each.receiver(), message, each.reason());
     }
 }

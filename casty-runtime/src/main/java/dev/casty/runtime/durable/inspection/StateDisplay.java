@@ -13,6 +13,7 @@ import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.signature.Mark;
 import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.StateType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -99,15 +100,17 @@ public final class StateDisplay {
     /**
      * Returns the changes that have led to a stored state.
      *
-     * @param sensitive returns the names to redact for a stored class name. If it returns null, the class is unknown
-     *     and all values are redacted
+     * @param running the class of the actor if it is in memory
+     * @param classes finds a class by its stable name. All values of an unknown class are redacted
      */
-    public static StateHistory history(Stored stored, Function<String, @Nullable Set<String>> sensitive) {
+    public static StateHistory history(
+            Stored stored, @Nullable ActorType<?, ?> running, Function<String, @Nullable ActorType<?, ?>> classes) {
+        Function<String, @Nullable ActorType<?, ?>> own = running == null ? classes : any -> running;
         var state = new StoredState();
         var steps = new ArrayDeque<Step>();
         long number = stored.sequence() - stored.entries().size();
         for (var entry : stored.entries()) {
-            steps.add(step(++number, entry, state, sensitive));
+            steps.add(step(++number, entry, state, own));
             if (steps.size() > MAX_STEPS) {
                 steps.remove();
             }
@@ -116,16 +119,18 @@ public final class StateDisplay {
                 state.type(),
                 List.copyOf(steps),
                 stored.entries().size() - steps.size(),
-                PendingWorkReader.of(state.parts()));
+                PendingWorkReader.of(state.parts(), own.apply(state.type()), classes));
     }
 
     private static Step step(
-            long number, Entry entry, StoredState state, Function<String, @Nullable Set<String>> sensitive) {
+            long number, Entry entry, StoredState state, Function<String, @Nullable ActorType<?, ?>> classes) {
         boolean isSnapshot = entry.kind() == Entry.Kind.SNAPSHOT;
         int bytes = entry.payload().length;
         try {
             var names = state.add(entry.payload()).fields();
-            return new Step(number, isSnapshot, bytes, fields(state, names, sensitive.apply(state.type())), "");
+            var type = classes.apply(state.type());
+            return new Step(
+                    number, isSnapshot, bytes, fields(state, names, type == null ? null : type.sensitive()), "");
         } catch (CodecException e) {
             return new Step(number, isSnapshot, bytes, List.of(), "the entry can't be read: " + e.getMessage());
         }

@@ -71,8 +71,13 @@ public final class StoredParts {
     public record PendingReminder(
             Message message, Instant due, @Nullable Duration interval) {}
 
-    /** A delivery to a path. The reason is empty unless it is a dead letter. */
-    public record Delivery(Message message, String receiver, String reason) {}
+    /**
+     * A delivery to a path.
+     *
+     * @param receiverType the stable name of the receiver's class
+     * @param reason empty unless the delivery is a dead letter
+     */
+    public record Delivery(Message message, String receiver, String receiverType, String reason) {}
 
     /** A call whose result the actor has yet to handle. */
     public record Call(
@@ -172,10 +177,8 @@ public final class StoredParts {
     }
 
     private static Delivery delivery(OutboxEntry entry, String reason) {
-        return new Delivery(
-                Message.of(entry.id(), entry.message()),
-                StoredAddress.read(entry.sequence().receiver()).path(),
-                reason);
+        var receiver = StoredAddress.read(entry.sequence().receiver());
+        return new Delivery(Message.of(entry.id(), entry.message()), receiver.path(), receiver.type(), reason);
     }
 
     /** Returns the deliveries and replies that the actor has stashed, oldest first. */

@@ -3,9 +3,11 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A hash of a message, which detects a reused request id without storing the message. It guards against mistakes, and is
@@ -82,9 +84,9 @@ public record Fingerprint(String type, int signature, long content) {
         return new Fingerprint(type, 0, 0);
     }
 
-    /** Returns the name of the message's class without its package, for logs. */
-    public String simpleName() {
-        return new StoredMessage(type, "", new byte[0]).simpleName();
+    /** See {@link StoredMessage#nameFor}. */
+    public String nameFor(@Nullable ActorType<?, ?> receiver) {
+        return new StoredMessage(type, "", new byte[0]).nameFor(receiver);
     }
 
     private static long hash(byte[] bytes) {

@@ -5,6 +5,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.durable.format.StoredNames;
 import dev.casty.runtime.durable.raw.MessageReader;
 import dev.casty.runtime.durable.raw.OriginalForm;
 import dev.casty.spi.ActorType;
@@ -124,10 +125,14 @@ public record StoredMessage(
                 : new MessageReader(simpleName(), codec, codecs.signature(number), surroundings).read(bytes, signature);
     }
 
-    /** Returns the name of the message's class without its package, for logs. */
+    /** Returns the stable name of the message's class without its package, for logs. */
     public String simpleName() {
-        return type.substring(Math.max(type.lastIndexOf('.') + 1, isCall() ? CALL.length() : 0))
-                .replace('$', '.');
+        return nameFor(null);
+    }
+
+    /** Like {@link #simpleName()}, but returns the name of the operation if the receiver's class has it. */
+    public String nameFor(@Nullable ActorType<?, ?> receiver) {
+        return StoredNames.ofMessage(className(), receiver);
     }
 
     static StoredMessage read(Unpacker in) {

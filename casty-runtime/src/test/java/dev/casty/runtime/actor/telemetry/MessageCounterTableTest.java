@@ -16,10 +16,10 @@ final class MessageCounterTableTest {
     @Test
     void interleavedMessageTypesAreCountedSeparately() {
         for (int i = 0; i < 3; i++) {
-            table.add(STRINGS, Integer.class);
-            table.add(STRINGS, Integer.class);
-            table.add(STRINGS, Long.class);
-            table.add(THREADS, Long.class);
+            table.add(STRINGS, 1);
+            table.add(STRINGS, 1);
+            table.add(STRINGS, 1L);
+            table.add(THREADS, 1L);
         }
 
         assertThat(count(String.class, Integer.class)).isEqualTo(6);
@@ -34,7 +34,7 @@ final class MessageCounterTableTest {
         for (int i = 0; i < 4; i++) {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (int n = 0; n < 20_000; n++) {
-                    var next = common.add(STRINGS, Integer.class);
+                    var next = common.add(STRINGS, 1);
                     assertThat(next).isNull();
                 }
             }));

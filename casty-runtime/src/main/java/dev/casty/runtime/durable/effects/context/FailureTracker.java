@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.StoredRetry;
+import dev.casty.spi.ActorType;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,11 +53,11 @@ public final class FailureTracker {
      *
      * @param key identifies the effect within its actor
      * @param receiver the path of the actor that has to handle it
-     * @param message the name of its message's class
+     * @param message the name of its message
      */
     public record Subject(String key, String receiver, String message) {
-        public static Subject of(OutboxEntry delivery, String receiver) {
-            return new Subject(delivery.id(), receiver, delivery.message().simpleName());
+        public static Subject of(OutboxEntry delivery, String receiver, @Nullable ActorType<?, ?> receiverType) {
+            return new Subject(delivery.id(), receiver, delivery.message().nameFor(receiverType));
         }
     }
 

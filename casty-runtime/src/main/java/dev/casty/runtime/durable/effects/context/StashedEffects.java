@@ -59,7 +59,8 @@ public final class StashedEffects {
         long limit = Math.max(MIN_LIMIT_BYTES, activation.host.plan().stashCapacity() * BYTES_PER_CAPACITY);
         if (activation.parts.stash().bytes() + item.message().bytes().length > limit) {
             throw new IllegalStateException(activation.path + " can't stash "
-                    + item.message().simpleName() + ": its stashed deliveries and replies must not exceed " + limit
+                    + item.message().nameFor(activation.type())
+                    + ": its stashed deliveries and replies must not exceed " + limit
                     + " bytes. Unstash them sooner, or raise its spec's stashCapacity");
         }
     }
@@ -140,7 +141,7 @@ public final class StashedEffects {
         @Override
         protected Subject subject() {
             return new Subject(
-                    item.id() + " stashed", activation.path, item.message().simpleName());
+                    item.id() + " stashed", activation.path, item.message().nameFor(activation.type()));
         }
 
         @Override

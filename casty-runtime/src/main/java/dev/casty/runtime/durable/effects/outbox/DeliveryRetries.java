@@ -59,7 +59,7 @@ final class DeliveryRetries {
         if (isHandlerFailure(failure)) {
             delivery.entry.discardTicket();
         }
-        var subject = Subject.of(delivery.entry, destination.receiver.path());
+        var subject = Subject.of(delivery.entry, destination.receiver.path(), destination.type);
         destination.hasStopped |= failure instanceof ActorStoppedException;
         // Nothing can take the name of an actor that has none.
         boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
@@ -89,7 +89,8 @@ final class DeliveryRetries {
             backOff(destination, GIVE_UP_RETRY_NANOS); // the head's history is exhausted, so it has no backoff left
         } else if (isCurrentRound) {
             var head = Objects.requireNonNull(destination.channel.head(), "head");
-            var attempts = activation.failures.missed(Subject.of(head.entry, destination.receiver.path()), failure);
+            var attempts = activation.failures.missed(
+                    Subject.of(head.entry, destination.receiver.path(), destination.type), failure);
             if (failure instanceof ActorStoppedException
                     && attempts.misses() > MAX_WITHDRAWALS_IF_GONE
                     && sender.isWithdrawn(head)) {
@@ -222,7 +223,7 @@ final class DeliveryRetries {
         var head = destination.channel.head();
         var attempt = head == null ? null : head.lastAttempt;
         if (head != null && attempt != null && head == destination.headAtLastSweep) {
-            var subject = Subject.of(head.entry, destination.receiver.path());
+            var subject = Subject.of(head.entry, destination.receiver.path(), destination.type);
             activation.failures.unanswered(subject, attempt.startNanos, "the receiver has not answered");
             activation.parts.outbox().wakeImmediately(head.entry.sequence());
         }

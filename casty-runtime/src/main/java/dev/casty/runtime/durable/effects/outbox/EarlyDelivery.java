@@ -43,7 +43,7 @@ final class EarlyDelivery extends InboxItem {
 
     @Override
     protected Subject subject() {
-        return Subject.of(delivery.entry, activation.path);
+        return Subject.of(delivery.entry, activation.path, activation.type());
     }
 
     @Override

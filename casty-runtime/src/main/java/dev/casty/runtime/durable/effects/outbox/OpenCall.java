@@ -109,6 +109,11 @@ final class OpenCall {
         return receiverType == null ? receiver().type() : receiverType;
     }
 
+    /** Names the message without resolving the receiver, whose class may be missing. */
+    String messageName() {
+        return stored().message().nameFor(receiverType);
+    }
+
     /** Whether this is the call of a saga's step or undo method. */
     boolean needsCertainty() {
         return activation.isSaga() && !new SagaNotes(activation.parts).isOutsideCall(id);
@@ -300,7 +305,7 @@ final class OpenCall {
             });
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
             inquiry = null;
-            inquiryFailed("an unknown actor", e);
+            inquiryFailed("an unknown actor", null, e);
         }
     }
 
@@ -316,15 +321,16 @@ final class OpenCall {
         } else if (isInGrace && outcome.isRejected(Reason.MISSING)) {
             giveUp();
         } else {
-            inquiryFailed(receiver.endpoint().path(), Objects.requireNonNull(outcome.cause(), "cause"));
+            inquiryFailed(
+                    receiver.endpoint().path(), receiver.type(), Objects.requireNonNull(outcome.cause(), "cause"));
         }
     }
 
     /** A call with a deadline can't get stuck, so only the failures of any other call are reported. */
-    private void inquiryFailed(String receiver, Throwable cause) {
+    private void inquiryFailed(String receiver, @Nullable ActorType<?, ?> type, Throwable cause) {
         if (!hasDeadline) {
             activation.failures.missed(
-                    new Subject(id, receiver, stored().message().simpleName()), cause);
+                    new Subject(id, receiver, stored().message().nameFor(type)), cause);
         }
         retry.setWithin(backoff.nextNanos());
     }

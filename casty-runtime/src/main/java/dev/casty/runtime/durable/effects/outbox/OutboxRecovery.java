@@ -55,7 +55,7 @@ public final class OutboxRecovery {
         } catch (CodecException e) {
             var first = sequence.pending().stream().findFirst().orElse(null);
             if (first != null && !activation.failures.isFailing(first.id())) {
-                activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
+                activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor", null), e);
                 var event = new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e);
                 activation.system.events().publish(event, activation.type().actorClass());
             }

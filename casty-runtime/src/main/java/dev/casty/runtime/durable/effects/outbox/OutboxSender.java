@@ -236,7 +236,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
                 var unused = inherited.thenAccept(attempt::end);
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-            var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
+            var text = delivery.entry.message().nameFor(destination.type) + " can't be decoded: " + e.getMessage();
             attempt.end(
                     new AttemptOutcome.Failed(e instanceof CodecException ? e : new CodecException(text, e), false));
         }

@@ -32,10 +32,7 @@ final class PendingResult extends InboxItem {
 
     @Override
     protected Subject subject() {
-        return new Subject(
-                failureKey(call),
-                activation.path,
-                "the result of " + call.stored().message().simpleName());
+        return new Subject(failureKey(call), activation.path, "the result of " + call.messageName());
     }
 
     @Override

@@ -128,7 +128,7 @@ public final class EffectListing {
         var receiver = receiverAt(sequence.receiver());
         for (var entry : sequence.pending()) {
             var since = entry.addedMillis() == 0 ? knownSince : Instant.ofEpochMilli(entry.addedMillis());
-            var message = entry.message().simpleName();
+            var message = nameOf(entry.message(), receiver);
             if (!entry.message().isCall()) {
                 add(entry.id(), kindOf(entry, receiver), receiver, message, since);
             } else if (PartRepairs.pendingCall(parts, entry.id()) == null) {
@@ -146,7 +146,7 @@ public final class EffectListing {
                     kindOf(entry, receiver),
                     Status.DEAD_LETTER,
                     receiver.path(),
-                    entry.message().simpleName().intern(),
+                    nameOf(entry.message(), receiver).intern(),
                     note.time(),
                     note.attempts(),
                     shorten(note.cause())));
@@ -155,22 +155,27 @@ public final class EffectListing {
 
     private void addCall(CallTable.Call call) {
         var since = Instant.ofEpochMilli(call.deadlineMillis() - call.timeoutMillis());
+        var receiver = receiverAt(call.receiver());
+        var message = nameOf(call.message(), receiver);
         if (call.reply().isPending()) {
-            var receiver = receiverAt(call.receiver());
-            add(call.id(), Kind.CALL, receiver, call.message().simpleName(), since);
+            add(call.id(), Kind.CALL, receiver, message, since);
         } else {
-            addOwn(call.id() + EffectIds.RESULT, Kind.REPLY, call.message(), since);
+            add(call.id() + EffectIds.RESULT, Kind.REPLY, self(), message, since);
         }
     }
 
     private void addDeferredReply(Request call) {
         var caller = receiverAt(Base64.getDecoder().decode(call.caller()));
-        add(EffectIds.ofDeferredReply(call), Kind.REPLY, caller, call.message().simpleName(), knownSince);
+        add(EffectIds.ofDeferredReply(call), Kind.REPLY, caller, call.message().nameFor(type), knownSince);
     }
 
     /** Adds an effect that the actor has to handle itself. */
     private void addOwn(String id, Kind kind, StoredMessage message, @Nullable Instant since) {
-        add(id, kind, self(), message.simpleName(), since);
+        add(id, kind, self(), message.nameFor(type), since);
+    }
+
+    private String nameOf(StoredMessage message, Receiver receiver) {
+        return message.nameFor(classes.find(receiver.type()));
     }
 
     private void add(String id, Kind kind, Receiver receiver, String message, @Nullable Instant since) {
