@@ -1,7 +1,7 @@
 // expect: CASTY-0104 | String ad( | OperationsInBehaviors has no operation ad; did you mean add?
 // expect: CASTY-0119 | void pay(@Sensitive | has a @Sensitive that OperationsInBehaviors.pay lacks
 // expect: CASTY-0119 | void pay(long card) | takes (long card), but OperationsInBehaviors.pay takes (String card)
-// expect: CASTY-0101 | class Empty | has no handler for add(String) and pay(String) | @On(OperationsInBehaviorsOp.class) | void pay(String card) {}
+// expect: CASTY-0101 | class Empty | has no handler for add(String) and pay(String) | @On(OperationsInBehaviorsOp.class) | void pay(String card) { | throw new
 // expect: CASTY-0106 | void add(String article) {} | replies nothing to OperationsInBehaviors.add | to stash or refuse
 package bad;
 

@@ -57,11 +57,10 @@ class MethodsDriver {
     }
 
     @Test
-    void anActorInheritsOperationsWithTheirDefaults(ActorSystem system) {
-        var branch = system.actor(BranchRef.spec());
+    void anActorWithMethodsHasVersion3OfTheDefaults(ActorSystem system) {
+        var bank = GeneratedRef.of(system.actor(BankRef.spec()));
 
-        assertThat(branch.settle()).isEqualTo(-1);
-        assertThat(GeneratedRef.of(branch).actorType().defaults()).isEqualTo(3);
+        assertThat(bank.actorType().defaults()).isEqualTo(3);
     }
 
     @Test

@@ -136,9 +136,8 @@ final class ClassProcessor {
         if (storesOrSends(actor, compilation) && ParameterNames.areMissingIn(compilation, type)) {
             return List.of(MissingParameterNames.in(actor.declaration()));
         }
-        var unnamed = ParameterNames.missingInOperationsOf(compilation, type);
-        if (unnamed.isPresent()) {
-            return List.of(MissingParameterNames.inOperationsOf(actor.declaration(), ClassName.get(unnamed.get())));
+        if (ParameterNames.areMissingInOperationsOf(compilation, type)) {
+            return List.of(MissingParameterNames.inOperationsOf(actor.declaration()));
         }
         return Stream.of(
                         actorValidator.validate(actor),

@@ -82,19 +82,6 @@ class OperationRoundsTest {
                 .isEqualTo(together.generated().get("OrderDispatch.java"));
     }
 
-    @Test
-    void inheritingOperationsNeedsTheirParameterNames() {
-        compile(Compiler.JAVAC, "library", List.of(), "Wallet", WALLET);
-        var savings = "@Actor final class Savings extends Wallet { Savings() { super(\"\"); } }";
-
-        var result = compile(Compiler.JAVAC, "application", List.of("library"), "Savings", savings);
-
-        assertThat(result.errors())
-                .singleElement()
-                .asString()
-                .contains("[CASTY-0122] the class file of Wallet has no parameter names");
-    }
-
     @ParameterizedTest
     @EnumSource
     void aSagaAndItsCallerBothWaitForRecords(Compiler compiler) {

@@ -100,6 +100,27 @@ class OperationSchemaTest {
     }
 
     @Test
+    void aMigrationCanNameTheRecordOfAnOperation() {
+        var module = SchemaModule.withoutDefaults(temp).release(wallet("@On void fee(long balance) {}"));
+        var migrated = """
+            @Actor(methods = true) @Durable @StateVersion(2) final class Wallet {
+                record V1(long balance) {}
+                record V2(long balance) {}
+                long balance;
+                @Migrate(from = 1%s) static V2 toCents(V1 old) { return new V2(100 * old.balance()); }
+                @On void fee(long balance) {}
+            }
+            """;
+
+        assertThat(module.update(migrated.formatted("")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0230]");
+        assertThat(module.update(migrated.formatted(", sameMeaning = WalletOp.Fee.class")))
+                .isEmpty();
+    }
+
+    @Test
     void aNewActorGetsVersion3AndKeepsIt() {
         var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
 

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Its records need those of {@link Till}, and the other way around. */
 @Actor(methods = true)
-class Bank {
+final class Bank {
     private final List<Runnable> pending = new ArrayList<>();
 
     @On

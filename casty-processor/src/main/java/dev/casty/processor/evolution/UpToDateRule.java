@@ -73,7 +73,7 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
         for (var each : missing) {
             if (each.verb() == changes.verb() && !each.isNothing()) {
                 changes.renameAdvice(each).ifPresent(help::add);
-                withoutDefault(each, label)
+                withoutDefault(each, evolution.operation(subject).isPresent() ? label : "the constructor of " + label)
                         .filter(any -> changes.kotlinProperty(each).isEmpty())
                         .ifPresent(help::add);
             }
@@ -113,13 +113,12 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
                 : evolution.origin();
     }
 
-    private static Optional<String> withoutDefault(Fact added, String label) {
+    private static Optional<String> withoutDefault(Fact added, String reader) {
         var type = SchemaType.parse(added.type());
         return added.verb() != Verb.HAS
                         || ValueConversions.isPrimitive(type)
                         || ContainerKind.of(type) == ContainerKind.OPTIONAL
                 ? Optional.empty()
-                : Optional.of("in existing data, " + added.name() + " is null: let the constructor of " + label
-                        + " give it a default;");
+                : Optional.of("in existing data, " + added.name() + " is null: let " + reader + " give it a default;");
     }
 }

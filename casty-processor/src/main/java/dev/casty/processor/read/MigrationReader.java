@@ -17,6 +17,7 @@ import dev.casty.processor.read.type.TypeTableReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,10 +74,15 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
                 sameMeaning(annotation));
     }
 
-    private static Set<String> sameMeaning(AnnotationMirror annotation) {
-        return Annotations.values(annotation, "sameMeaning", DeclaredType.class)
-                .filter(each -> each.getKind() == TypeKind.DECLARED)
-                .map(each -> ClassName.get((TypeElement) each.asElement()).reflectionName())
+    /** The list may name the record of an operation, which exists only in the next round. */
+    private Set<String> sameMeaning(AnnotationMirror annotation) {
+        var classes = Annotations.values(annotation, "sameMeaning").stream()
+                .map(methods.compilation()::classIn)
+                .toList();
+        methods.types().markUnresolvedUnless(classes.stream().allMatch(Optional::isPresent));
+        return classes.stream()
+                .flatMap(Optional::stream)
+                .map(each -> ClassName.get(each).reflectionName())
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -30,6 +30,8 @@ public enum Code {
     MISSING_PARAMETER_NAMES("0122", "A class file has no parameter names"),
     OPERATION_TAKES_ITS_MESSAGE("0123", "An operation has the stored name of a record that it takes"),
 
+    REPLY_MISSES_OPERATION("0124", "An operation looks like the handler of a delivery's reply"),
+    INHERITED_OPERATIONS("0125", "An actor inherits operations"),
     UNENCODABLE_STATE("0201", "A durable field is not serializable"),
     PRIVATE_STATE("0202", "A durable field is private"),
     UNKNOWN_EXCLUDE("0203", "An excluded field does not exist"),

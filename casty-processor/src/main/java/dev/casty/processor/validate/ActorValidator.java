@@ -33,6 +33,7 @@ import dev.casty.processor.validate.handler.ReplyTypeRule;
 import dev.casty.processor.validate.handler.RetryConflictRule;
 import dev.casty.processor.validate.handler.RetryValueRule;
 import dev.casty.processor.validate.operation.ArgumentRule;
+import dev.casty.processor.validate.operation.InheritedOperationsRule;
 import dev.casty.processor.validate.operation.OperationNameRule;
 import dev.casty.processor.validate.operation.RepeatedOperationRule;
 import dev.casty.processor.validate.rule.Rule;
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
  */
 public final class ActorValidator {
     private static final List<Rule<ActorModel>> CLASS_RULES =
-            List.of(new ActorClassRule(), new KotlinDeclarationRule());
+            List.of(new ActorClassRule(), new KotlinDeclarationRule(), new InheritedOperationsRule());
 
     private static final List<Rule<ActorModel>> MEMBER_RULES = List.of(
             new GeneratedNameRule(),

@@ -89,6 +89,15 @@ class ErrorPagesTest {
                 .isEmpty();
     }
 
+    @Test
+    void anOperationNeedsItsParameterNamesEvenIfNothingIsStored() {
+        var code = ErrorPage.of(Code.OPERATION_TAKES_ITS_MESSAGE).fixed();
+
+        assertThat(code.againFromClassFiles(folder, "-g:none"))
+                .extracting(CompilerMessage::code)
+                .containsExactly("CASTY-0122");
+    }
+
     @ParameterizedTest
     @MethodSource("compiled")
     void fixedCodeCompilesWithoutAWarning(Code code) {

@@ -52,7 +52,7 @@ final class Lot {
 
     @On
     void close(LotContext ctx) {
-        ctx.deliverTo(PurseRef.of(ctx, "seller")).deposit(held);
+        ctx.deliverTo(PurseRef.of(ctx, "seller")).send().deposit(held);
         ctx.become(new Closed());
     }
 

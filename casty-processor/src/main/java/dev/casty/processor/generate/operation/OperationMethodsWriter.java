@@ -56,6 +56,13 @@ public final class OperationMethodsWriter {
                 .addMethod(MethodSpec.constructorBuilder()
                         .addModifiers(Modifier.PRIVATE)
                         .build())
+                .addMethod(MethodSpec.methodBuilder("send")
+                        .addJavadoc(
+                                "Returns this object, so that {@code deliverTo(ref).send()} compiles in every actor.\n")
+                        .addModifiers(Modifier.PUBLIC)
+                        .returns(name)
+                        .addStatement("return this")
+                        .build())
                 .addMethods(form.methods(actor, actor.protocol().messages().stream()));
         actor.protocol().supertypes().forEach(each -> type.addMethod(send(actor, each.type(), each.visibility())));
         actor.protocol().messages().forEach(each -> type.addMethod(send(actor, each.type(), each.visibility())));

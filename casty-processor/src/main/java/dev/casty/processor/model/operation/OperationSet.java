@@ -1,20 +1,28 @@
 package dev.casty.processor.model.operation;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.GeneratedName;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The operations of an actor.
  *
- * @param usesMethods whether the actor declares {@code methods = true}, or inherits operations
+ * @param usesMethods whether the actor declares {@code methods = true}
  * @param type the sealed interface of their records, which is generated only if there is an operation
  * @param operations one for each record, in source order
+ * @param inheritedFrom the superclass that has operations, which is an error
  * @param taken the signatures of the ref's other methods
  * @param isResolved whether all names that the records need are known
  */
 public record OperationSet(
-        boolean usesMethods, GeneratedName type, List<Operation> operations, Set<Signature> taken, boolean isResolved) {
+        boolean usesMethods,
+        GeneratedName type,
+        List<Operation> operations,
+        Optional<ClassName> inheritedFrom,
+        Set<Signature> taken,
+        boolean isResolved) {
     /**
      * The names that select a way to call. A ref with operations can never gain an instance method with another name,
      * because it could clash with a user's operation, so {@code with} is kept for later options.

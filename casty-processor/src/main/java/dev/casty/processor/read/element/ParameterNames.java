@@ -21,12 +21,11 @@ public final class ParameterNames {
                 .anyMatch(each -> areMissing(compilation, each));
     }
 
-    /** Returns the first class that declares an operation of the actor, and has lost its parameter names. */
-    public static Optional<TypeElement> missingInOperationsOf(Compilation compilation, TypeElement actor) {
+    /** Returns whether an operation of the actor has lost its parameter names. */
+    public static boolean areMissingInOperationsOf(Compilation compilation, TypeElement actor) {
         return Operations.in(compilation.elements(), actor).stream()
-                .filter(each -> areMissing(compilation, each))
-                .map(each -> (TypeElement) Objects.requireNonNull(each.getEnclosingElement(), "owner"))
-                .findFirst();
+                .filter(each -> actor.equals(each.getEnclosingElement()))
+                .anyMatch(each -> areMissing(compilation, each));
     }
 
     /**

@@ -95,9 +95,15 @@ public final class OperationReader {
         var operations =
                 byRecord.values().stream().map(DeclaredOperation::operation).toList();
         return new OperationSet(
-                Operations.areEnabledIn(actor) || !operations.isEmpty(),
+                Operations.areEnabledIn(actor),
                 compilation.generatedName(actor, GeneratedNames.Role.OPERATIONS),
                 operations,
+                TypeHierarchy.of(actor).classes().stream()
+                        .skip(1)
+                        .filter(each ->
+                                !Operations.in(compilation.elements(), each).isEmpty())
+                        .map(ClassName::get)
+                        .findFirst(),
                 operations.isEmpty() ? Set.of() : RefSignatures.of(compilation, actor, constructors),
                 TypeHierarchy.of(actor).isResolved()
                         && byRecord.values().stream().allMatch(this::isResolved));

@@ -67,7 +67,7 @@ public final class ActorClassRule implements Rule<ActorModel> {
     private static Violation isAbstract(Declaration declared) {
         return Violation.about(Code.ABSTRACT_ACTOR, declared, "is abstract, so it cannot be instantiated")
                 .help(
-                        "move @Actor to its concrete subclasses, which inherit its handlers and hooks;",
+                        "move @Actor to its concrete subclasses, which inherit its hooks and its handlers of messages;",
                         "or make it final instead of abstract");
     }
 

@@ -33,6 +33,10 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
             case 1 -> noMessage(handler, actor, messages.get(0)).stream();
             default -> Stream.of(several(handler, actor, extra(handler, actor)));
         };
+        if (actor.operations().usesMethods() && handler.method().inherited() && handler.omitted() == null) {
+            return violations.map(each -> each.orHelp("remove its @On, and call it from an operation of "
+                    + actor.label() + ", because an inherited method is never an operation"));
+        }
         return violations.map(
                 each -> mayMeanOperation(handler, actor) ? withOperationHelp(each, handler, actor) : each);
     }
@@ -64,7 +68,9 @@ public final class HandlerParameterRule implements Rule<ActorModel> {
 
     private static Violation none(Handler handler, ActorModel actor) {
         var violation = Violation.about(Code.NO_MESSAGE, handler.method(), "has no message parameter");
-        var first = actor.protocol().messages().stream().findFirst();
+        var first = actor.protocol().messages().stream()
+                .filter(each -> each.operation() == null)
+                .findFirst();
         var example = first.map(each -> new TypeFormatter(handler.method().declaredIn()).code(each.type()))
                 .orElse("SomeMessage");
         return violation

@@ -28,9 +28,10 @@ public final class MethodStub {
                 + (operation == null
                         ? name(message.name().simpleName()) + "(" + formatter.code(message.type()) + " msg)"
                         : operation.name() + parameters(operation, formatter));
-        return message.reply().equals(TypeName.VOID)
+        // A behavior must have every operation, and an empty one would acknowledge a payment without making it.
+        return message.reply().equals(TypeName.VOID) && operation == null
                 ? of(holder, annotation, signature)
-                : returning(holder, annotation, signature);
+                : throwing(holder, annotation, signature);
     }
 
     private static String parameters(Operation operation, TypeFormatter formatter) {
@@ -51,7 +52,7 @@ public final class MethodStub {
         return SourceVersion.isKeyword(name) ? "on" + message : name;
     }
 
-    private static List<String> returning(Declaration holder, String annotation, String signature) {
+    private static List<String> throwing(Declaration holder, String annotation, String signature) {
         var indent = indent(holder);
         return List.of(
                 indent + annotation,

@@ -35,7 +35,7 @@ public final class FollowerRule implements Rule<ActorModel> {
         var label = actor.formatter().label(follower.name());
         var name = actor.formatter().label(event);
         return Violation.of(Code.UNHANDLED_EVENT, follower.origin(), label + " has no handler for the event " + name)
-                .help("add an @On method for " + name + " to " + label + ", or list the event in its @Ignores");
+                .help("add a method with @On(" + name + ".class) to " + label + ", or list the event in its @Ignores");
     }
 
     private static Stream<Violation> missingKey(ActorModel actor, Follower follower, Route route) {
