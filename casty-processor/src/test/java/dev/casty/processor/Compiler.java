@@ -82,6 +82,9 @@ enum Compiler {
         var found = new DiagnosticCollector<JavaFileObject>();
         var all = new ArrayList<>(options);
         all.addAll(moreOptions);
+        if (all.remove("--allow-warnings")) {
+            all.remove("-Werror");
+        }
         try {
             Files.createDirectories(out);
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(out));

@@ -102,4 +102,24 @@ class LombokTest {
 
         assertThat(compiled.errors()).singleElement(STRING).contains("[CASTY-02", "private");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lombokMayGenerateMethodsForAnnotatedComponentsAndFields(boolean isFirst) throws Exception {
+        var compiled = compile(isFirst, """
+            package p;
+            import dev.casty.annotation.*;
+            import lombok.*;
+            @Actor
+            @Durable
+            @AllArgsConstructor
+            final class Cart {
+                @Builder @With record Pay(@Sensitive @NonNull String card, @StableName("sum") @Required long cents) {}
+                @Setter @StableName("count") int items;
+                @On void pay(Pay pay) {}
+            }
+            """);
+
+        assertThat(compiled.errors()).isEmpty();
+    }
 }

@@ -55,12 +55,43 @@ final class UnstoredAnnotationReader {
                 || Declarations.withEnclosing(method).anyMatch(Annotations::anyUnknown);
     }
 
-    /** Java copies the annotation of a component to the constructor's parameter, and Kotlin moves that of a property there. */
+    /**
+     * Java copies the annotation of a record's component to the constructor's parameter. Kotlin puts that of a property
+     * there, and on the parameter of {@code copy}.
+     */
     private static boolean isOfProperty(ClassName annotation, Element parameter, ExecutableElement owner) {
-        return owner.getEnclosingElement() instanceof TypeElement holder
-                && (owner.getKind() == ElementKind.CONSTRUCTOR || KotlinClass.isKotlin(holder))
-                && Declarations.instanceFields(holder)
-                        .filter(each -> each.getSimpleName().equals(parameter.getSimpleName()))
-                        .anyMatch(each -> KotlinClass.isKotlin(holder) || Annotations.has(each, annotation));
+        if (!(owner.getEnclosingElement() instanceof TypeElement holder)) {
+            return false;
+        }
+        boolean isConstructor = owner.getKind() == ElementKind.CONSTRUCTOR;
+        if (KotlinClass.isKotlin(holder)) {
+            return isConstructor
+                    ? !declaresNoProperty(holder, parameter)
+                    : owner.getSimpleName().toString().matches("copy([-$].*)?");
+        }
+        // The position counts too, because a class file may lack the names.
+        var fields = Declarations.instanceFields(holder).toList();
+        int position = holder.getKind() == ElementKind.RECORD
+                        && fields.size() == owner.getParameters().size()
+                ? owner.getParameters().indexOf(parameter)
+                : -1;
+        return isConstructor
+                && fields.stream()
+                        .filter(each -> fields.indexOf(each) == position
+                                || each.getSimpleName().contentEquals(parameter.getSimpleName()))
+                        .anyMatch(each -> Annotations.has(each, annotation));
+    }
+
+    /** kapt renames a parameter whose name isn't valid in Java, so only one that the metadata names is certain. */
+    private static boolean declaresNoProperty(TypeElement holder, Element parameter) {
+        var name = parameter.getSimpleName().toString();
+        return KotlinClass.of(holder)
+                .map(KotlinClass::metadata)
+                .filter(kotlin -> kotlin.constructors().stream()
+                        .flatMap(each -> each.parameters().stream())
+                        .anyMatch(each -> each.name().equals(name)))
+                .filter(kotlin -> kotlin.properties().stream()
+                        .noneMatch(each -> each.name().equals(name)))
+                .isPresent();
     }
 }

@@ -19,13 +19,14 @@ public final class Annotations {
         return find(element, annotation).isPresent();
     }
 
+    /** The field of a Kotlin property also has the annotations that Kotlin puts on its constructor parameter. */
     public static Optional<AnnotationMirror> find(AnnotatedConstruct element, ClassName annotation) {
         for (AnnotationMirror each : element.getAnnotationMirrors()) {
             if (isOf(each, annotation)) {
                 return Optional.of(each);
             }
         }
-        return Optional.empty();
+        return PropertyAnnotations.onParameterOf(element, annotation);
     }
 
     private static boolean isOf(AnnotationMirror mirror, ClassName annotation) {
