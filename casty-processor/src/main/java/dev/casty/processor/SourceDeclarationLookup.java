@@ -45,6 +45,11 @@ final class SourceDeclarationLookup implements DeclarationLookup {
     }
 
     @Override
+    public boolean isOperation(String type) {
+        return declarations.isOperation(type);
+    }
+
+    @Override
     public Nullability nullability(String type, String part) {
         return declarations.nullability(type, Fact.unescaped(part));
     }

@@ -25,6 +25,9 @@ public interface DeclarationLookup {
     /** Returns whether a type's constructor may throw if it is given null or zero for a part. */
     boolean mayRejectMissing(String type, String part);
 
+    /** Returns whether a type is the record of an operation, of any actor. */
+    boolean isOperation(String type);
+
     /** Returns what a type declares about null for one of its parts. */
     Nullability nullability(String type, String part);
 

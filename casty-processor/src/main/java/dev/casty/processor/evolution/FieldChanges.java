@@ -119,6 +119,9 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     Optional<Violation> checkDefaults() {
         var missing = withoutDefault();
         var names = names(missing);
+        if (!missing.isEmpty() && evolution.declarations().isOperation(read)) {
+            return Optional.of(withoutArgument(missing.get(0), NameList.format(names)));
+        }
         if (!missing.isEmpty() && isKotlin(missing.get(0))) {
             return Optional.of(withoutKotlinDefault(missing.get(0), NameList.format(names)));
         }
@@ -134,6 +137,17 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                                 "make sure that it substitutes a default, then " + howToAcknowledge(DEFAULTED, names)
                                         + ";",
                                 "or use an Optional or a @Nullable type"));
+    }
+
+    /** Only the operation of a Kotlin actor can reject a missing argument. */
+    private Violation withoutArgument(Fact first, String names) {
+        return Violation.of(
+                        Code.MISSING_DEFAULT,
+                        evolution.origin(first),
+                        "existing calls have no " + names + ", so " + label() + " needs a nullable type for it")
+                .because("they pass null or zero, even if the parameter has a default value, and a function throws if"
+                        + " a non-null parameter gets null")
+                .help("make the type nullable, also in the behaviors, and substitute a default in the function's body");
     }
 
     private Violation withoutKotlinDefault(Fact first, String names) {

@@ -79,8 +79,10 @@ public record NullMarks(Evolution evolution) {
                         Code.UNREADABLE_TYPE, origin, subject + " is not nullable, but stored data may contain null")
                 .because("a default value does not replace a stored null", evolution.quoted(stored))
                 .help(
-                        "keep the type nullable, or replace the nulls in a @Migrate method that takes the nullable"
-                                + " type;",
+                        evolution.declarations().isOperation(holder)
+                                ? "keep the type nullable, also in the behaviors;"
+                                : "keep the type nullable, or replace the nulls in a @Migrate method that takes the"
+                                        + " nullable type;",
                         "if no stored value is null, delete the line from " + evolution.file()));
     }
 

@@ -18,6 +18,12 @@ public record KotlinProblem(Kind kind, String subject, String detail, Origin ori
         MANGLED_FUNCTION,
         /** A handler or hook is invisible to Java for another reason. */
         HIDDEN_FUNCTION,
+        /** An operation is internal, so its JVM name contains that of the module. */
+        INTERNAL_OPERATION,
+        /** An operation has an extension receiver, or a parameter that Java can't name. */
+        UNNAMED_ARGUMENT,
+        /** An operation has default arguments, and {@code @JvmOverloads} repeats it for each of them. */
+        OVERLOADED_OPERATION,
         /** An annotated function is invisible to Java, and the compiler is too old to record its annotations. */
         UNKNOWN_ANNOTATIONS,
         /** The backing field of a durable property is invisible to Java. */

@@ -12,6 +12,7 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.metadata.ClassMetadata;
@@ -34,6 +35,7 @@ final class KotlinActorReader {
     private static final String NOT_PERSISTED = "CASTY-0212";
     private static final String NOT_SERIALIZED = "CASTY-0231";
     private static final String UNUSABLE = "CASTY-0421";
+    private static final ClassName JVM_OVERLOADS = ClassName.get("kotlin.jvm", "JvmOverloads");
 
     private final Compilation compilation;
     private final TypeReader types;
@@ -166,6 +168,7 @@ final class KotlinActorReader {
                 .collect(Collectors.groupingBy(Function::jvmName, Collectors.counting()));
         for (var each : kotlin.metadata().functions()) {
             readResult(type, each, annotated);
+            readOperation(type, each, annotated);
             if (KotlinClass.anyOfCasty(each.annotations())) {
                 // Overloads share their JVM name, so compare how many there are.
                 if (count(annotated, each) < declared.getOrDefault(each.jvmName(), 0L)) {
@@ -179,6 +182,33 @@ final class KotlinActorReader {
                 add(Kind.UNKNOWN_ANNOTATIONS, type, each.name(), "", type);
             }
         }
+    }
+
+    /** The JVM names of an operation and its parameters are stored, so they must be those that the user has chosen. */
+    private void readOperation(TypeElement type, Function function, List<ExecutableElement> annotated) {
+        var methods = annotated.stream()
+                .filter(each -> each.getSimpleName().contentEquals(function.jvmName()))
+                .filter(Operations::isDeclaredAsOne)
+                .toList();
+        if (methods.isEmpty()) {
+            return;
+        }
+        var method = methods.getFirst();
+        if (function.jvmName().startsWith(function.name() + "$")) {
+            add(Kind.INTERNAL_OPERATION, type, function.name(), "", method);
+        } else if (methods.stream().anyMatch(each -> Annotations.has(each, JVM_OVERLOADS)) && methods.size() > 1) {
+            add(Kind.OVERLOADED_OPERATION, type, function.name(), "", method);
+        } else if (method.getParameters().stream()
+                .anyMatch(each -> isRenamed(each.getSimpleName().toString(), function))) {
+            add(Kind.UNNAMED_ARGUMENT, type, function.name(), "", method);
+        }
+    }
+
+    /** Recognizes the names that kapt invents, and those of a class file that a Java component can't have. */
+    private static boolean isRenamed(String parameter, Function function) {
+        return !SourceVersion.isName(parameter)
+                || parameter.matches("\\$this\\$.*|p\\d+_.*")
+                        && !function.parameterNames().contains(parameter);
     }
 
     /** A handler that doesn't return {@code Unit} still works with the reply type Object, but a hook never does. */

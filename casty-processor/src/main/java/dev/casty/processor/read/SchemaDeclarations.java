@@ -7,6 +7,7 @@ import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinArguments;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.Sagas;
@@ -26,6 +27,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
@@ -47,18 +49,46 @@ public record SchemaDeclarations(Compilation compilation) {
 
     /** Returns the operation that a record is generated for in this compilation. */
     private Optional<DeclaredOperation> operation(String type) {
+        return actorInCompilation(type).flatMap(actor -> operation(actor, type));
+    }
+
+    private Optional<TypeElement> actorInCompilation(String type) {
         int dot = type.lastIndexOf('.');
         int dollar = type.indexOf('$', dot + 1);
         return Optional.of(type)
                 .filter(any -> dollar > dot + 1)
                 .map(any -> ClassName.get(type.substring(0, Math.max(0, dot)), type.substring(dot + 1, dollar)))
                 .flatMap(compilation.names()::operationsOf)
-                .flatMap(each -> compilation.find(each.owner().canonicalName()))
-                .stream()
-                .flatMap(actor ->
-                        new OperationReader(compilation, new TypeReader(compilation, actor), actor).declared().stream())
-                .filter(each -> each.operation().record().reflectionName().equals(type))
+                .flatMap(each -> compilation.find(each.owner().canonicalName()));
+    }
+
+    private Optional<DeclaredOperation> operation(TypeElement actor, String type) {
+        return new OperationReader(compilation, new TypeReader(compilation, actor), actor)
+                .declared().stream()
+                        .filter(each ->
+                                each.operation().record().reflectionName().equals(type))
+                        .findFirst();
+    }
+
+    /** Returns the actor that a record belongs to, even if the actor is already compiled. */
+    private Optional<TypeElement> actorOfOperation(String type) {
+        return actorInCompilation(type).or(() -> type(type).flatMap(Operations::actorOf));
+    }
+
+    private Optional<VariableElement> argument(TypeElement actor, String type, String stableName) {
+        return operation(actor, type).stream()
+                .flatMap(each -> each.arguments().stream())
+                .filter(each -> StableNames.of(each).equals(stableName))
                 .findFirst();
+    }
+
+    private KotlinArguments kotlinArguments(TypeElement actor) {
+        return new KotlinArguments(compilation.elements(), actor);
+    }
+
+    /** Returns whether a type is the record of an operation. */
+    public boolean isOperation(String type) {
+        return actorOfOperation(type).isPresent();
     }
 
     /** Returns what the user has written for a type: the method of an operation, or else the class. */
@@ -98,15 +128,27 @@ public record SchemaDeclarations(Compilation compilation) {
 
     /** Returns whether a type's constructor may throw if it is given null or zero for a component. */
     public boolean mayRejectMissing(String type, String component) {
-        // The record of an operation has no constructor of its own, which its class file wouldn't show.
-        return type(type).filter(each -> Operations.actorOf(each).isEmpty()).stream()
+        var actor = actorOfOperation(type);
+        if (actor.isPresent()) {
+            // The record accepts anything, but the Kotlin function that gets its components may not.
+            return argument(actor.get(), type, component)
+                    .filter(kotlinArguments(actor.get())::needsValue)
+                    .isPresent();
+        }
+        return type(type).stream()
                 .anyMatch(declared -> ElementFilter.fieldsIn(declared.getEnclosedElements()).stream()
                         .filter(field -> StableNames.of(field).equals(component))
                         .anyMatch(field -> !Annotations.isNullable(field) && mayCheck(declared, field)));
     }
 
-    /** Returns what a Kotlin class declares about null for the property with a stable name, declared or inherited. */
+    /** Returns what Kotlin declares about null for the argument, or the own or inherited property, with a stable name. */
     public Nullability nullability(String type, String property) {
+        var actor = actorOfOperation(type);
+        if (actor.isPresent()) {
+            return argument(actor.get(), type, property)
+                    .map(kotlinArguments(actor.get())::nullability)
+                    .orElse(Nullability.UNKNOWN);
+        }
         return type(type).stream()
                 .flatMap(each -> TypeHierarchy.of(each).instanceFields())
                 .filter(each -> !each.getModifiers().contains(Modifier.TRANSIENT)

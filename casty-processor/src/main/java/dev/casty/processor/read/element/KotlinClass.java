@@ -124,7 +124,7 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
     }
 
     /** A {@code lateinit var} is stored as null until it is set. */
-    private static Nullability nullability(ClassMetadata.Type type, boolean isLateinit) {
+    static Nullability nullability(ClassMetadata.Type type, boolean isLateinit) {
         return new Nullability(
                 type.isNullable() || isLateinit,
                 !type.acceptsNull() && !isLateinit,

@@ -84,11 +84,21 @@ public record ClassMetadata(
      * A function.
      *
      * @param jvmName its name in the class file, which is mangled if the signature contains a value class
+     * @param parameters its parameters, without the receiver of an extension function
      * @param annotations its annotations; Kotlin records them since 2.4
      * @param hasUnknownAnnotations whether an older compiler recorded only that it has annotations
      */
     public record Function(
-            String name, String jvmName, Type result, Set<String> annotations, boolean hasUnknownAnnotations) {}
+            String name,
+            String jvmName,
+            List<Parameter> parameters,
+            Type result,
+            Set<String> annotations,
+            boolean hasUnknownAnnotations) {
+        public List<String> parameterNames() {
+            return parameters.stream().map(Parameter::name).toList();
+        }
+    }
 
     public record EnumEntry(String name, Set<String> annotations) {}
 }

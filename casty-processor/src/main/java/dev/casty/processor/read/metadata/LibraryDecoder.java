@@ -23,6 +23,7 @@ import kotlin.metadata.KmConstructor;
 import kotlin.metadata.KmFunction;
 import kotlin.metadata.KmProperty;
 import kotlin.metadata.KmType;
+import kotlin.metadata.KmValueParameter;
 import kotlin.metadata.MemberKind;
 import kotlin.metadata.Modality;
 import kotlin.metadata.Visibility;
@@ -92,10 +93,14 @@ public final class LibraryDecoder implements MetadataDecoder {
     private static Constructor constructor(KmConstructor constructor) {
         return new Constructor(
                 Attributes.getVisibility(constructor) == Visibility.PRIVATE,
-                constructor.getValueParameters().stream()
-                        .map(each -> new Parameter(
-                                each.getName(), type(each.getType()), Attributes.getDeclaresDefaultValue(each)))
-                        .toList());
+                parameters(constructor.getValueParameters()));
+    }
+
+    private static List<Parameter> parameters(List<KmValueParameter> parameters) {
+        return parameters.stream()
+                .map(each ->
+                        new Parameter(each.getName(), type(each.getType()), Attributes.getDeclaresDefaultValue(each)))
+                .toList();
     }
 
     private static Property property(KmProperty property) {
@@ -141,6 +146,7 @@ public final class LibraryDecoder implements MetadataDecoder {
         return new Function(
                 function.getName(),
                 jvmName.isEmpty() ? function.getName() : jvmName,
+                parameters(function.getValueParameters()),
                 type(function.getReturnType()),
                 names(function.getAnnotations()),
                 !recordsAnnotations && JvmAttributes.getHasAnnotationsInBytecode(function));

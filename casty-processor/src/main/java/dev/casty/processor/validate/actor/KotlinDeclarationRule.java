@@ -36,6 +36,21 @@ public final class KotlinDeclarationRule implements Rule<ActorModel> {
                         problem,
                         "is not visible to Java",
                         "give it a name that is a Java identifier, or set one with @JvmName; remove any @JvmSynthetic");
+            case INTERNAL_OPERATION ->
+                unusable(
+                        problem,
+                        "is internal, so the name that is called and stored would depend on the module's name",
+                        "make it public, or set its name with @JvmName");
+            case UNNAMED_ARGUMENT ->
+                unusable(
+                        problem,
+                        "has an argument that Java cannot name",
+                        "give each parameter a name that is a Java identifier, and turn a receiver into a parameter");
+            case OVERLOADED_OPERATION ->
+                unusable(
+                        problem,
+                        "has @JvmOverloads, but an operation cannot be overloaded",
+                        "remove @JvmOverloads; to omit an argument, declare an extension function on the ref");
             case HIDDEN_PROPERTY ->
                 unusable(
                         problem,
