@@ -9,13 +9,18 @@ import dev.casty.processor.model.ExceptionModel.LateRefusal;
 import dev.casty.processor.model.ExceptionModel.Refusal;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.read.call.OperationCalls;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.RefusalPaths;
 import dev.casty.processor.read.source.SourceMember;
+import dev.casty.processor.read.source.Tokens;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,7 +32,17 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the handlers and steps that throw a declared refusal after a change that the runtime doesn't roll back. */
-public record LateRefusalReader(Compilation compilation, TypeElement type, ActorModel actor) {
+public final class LateRefusalReader {
+    private final Compilation compilation;
+    private final TypeElement type;
+    private final ActorModel actor;
+    private final Map<TypeElement, Tokens> files = new HashMap<>();
+
+    private LateRefusalReader(Compilation compilation, TypeElement type, ActorModel actor) {
+        this.compilation = compilation;
+        this.type = type;
+        this.actor = actor;
+    }
 
     /** Returns at most one finding for each method. */
     public static List<LateRefusal> read(Compilation compilation, TypeElement type, ActorModel actor) {
@@ -38,6 +53,7 @@ public record LateRefusalReader(Compilation compilation, TypeElement type, Actor
         var subject = subject();
         var methods = new ClassSource(
                         compilation.names().sourceFiles(),
+                        this::tokensOf,
                         TypeHierarchy.of(type).classes(),
                         List.of())
                 .methods(List.of());
@@ -51,6 +67,11 @@ public record LateRefusalReader(Compilation compilation, TypeElement type, Actor
                         .stream())
                 .distinct()
                 .toList();
+    }
+
+    private Tokens tokensOf(TypeElement owner) {
+        return files.computeIfAbsent(
+                Declarations.topLevel(owner), each -> OperationCalls.rewriteCertain(compilation, each));
     }
 
     private RefusalPaths.Subject subject() {
@@ -100,7 +121,7 @@ public record LateRefusalReader(Compilation compilation, TypeElement type, Actor
         var overloads = ElementFilter.methodsIn(owner.getEnclosedElements()).stream()
                 .filter(each -> each.getSimpleName().contentEquals(method.name()))
                 .toList();
-        var file = compilation.names().sourceFiles().tokensOf(owner);
+        var file = tokensOf(owner);
         var sources = SourceMember.ofClass(file, ClassName.get(owner).simpleNames()).stream()
                 .filter(each -> each.isMethod() && each.name().equals(method.name()))
                 .toList();

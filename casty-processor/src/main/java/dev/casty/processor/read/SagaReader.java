@@ -68,7 +68,7 @@ public final class SagaReader {
         types = new TypeReader(compilation, saga);
         defaults = DefaultsReader.read(compilation, types, saga, Sagas.SAGA);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
-        source = new SagaSource(compilation, saga);
+        source = SagaSource.of(compilation, saga, types);
         effects = new EffectsReader(compilation, source, saga, defaults);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }

@@ -6,6 +6,7 @@ import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.model.UnpersistedChange.Reason;
+import dev.casty.processor.read.call.OperationCalls;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -56,7 +57,11 @@ public record UnpersistedChangeReader(Compilation compilation, TypeElement type,
             return List.of();
         }
         var classes = TypeHierarchy.of(type).classes();
-        var source = new ClassSource(compilation.names().sourceFiles(), classes, List.of());
+        var source = new ClassSource(
+                compilation.names().sourceFiles(),
+                each -> OperationCalls.rewriteCertain(compilation, each),
+                classes,
+                List.of());
         var reader = new UnpersistedChangeReader(compilation, type, source);
         return fields.stream()
                 .flatMap(

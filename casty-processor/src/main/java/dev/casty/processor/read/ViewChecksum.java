@@ -2,6 +2,7 @@ package dev.casty.processor.read;
 
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.HandlerSources;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -33,7 +34,10 @@ final class ViewChecksum {
                 .toList();
         var stableNames = new HashMap<String, String>();
         classes.stream().flatMap(Declarations::withNested).forEach(each -> addRenamedFields(each, stableNames));
-        var code = reached(new ClassSource(compilation.names().sourceFiles(), classes, List.of())).stream()
+        var code = reached(
+                        new ClassSource(compilation.names().sourceFiles(), classes, List.of()),
+                        HandlerSources.of(compilation, actor))
+                .stream()
                 .map(each -> each.list().stream()
                         .map(token -> stableNames.getOrDefault(token, token))
                         .collect(Collectors.joining(" ")))
@@ -50,9 +54,9 @@ final class ViewChecksum {
         }
     }
 
-    private static Set<Tokens> reached(ClassSource source) {
+    private static Set<Tokens> reached(ClassSource source, HandlerSources handlers) {
         var methods = source.methods(List.of());
-        // Calls are matched by name, so this leaves out the handlers, which often overload a helper.
+        // Calls are matched by name, so the handlers, which often overload a helper, are treated separately.
         var helpers = source.methodsWithNested()
                 .filter(each -> !each.hasAnnotation("On"))
                 .toList();
@@ -68,6 +72,9 @@ final class ViewChecksum {
             var code = waiting.remove();
             if (reached.add(code)) {
                 helpers.stream().filter(each -> calls(code, each.name())).forEach(each -> waiting.add(each.body()));
+                methods.stream()
+                        .filter(each -> handlers.isCalledIn(each, code))
+                        .forEach(each -> waiting.add(each.body()));
                 constants.stream()
                         .filter(each -> code.list().contains(each.at(0)))
                         .forEach(waiting::add);

@@ -202,6 +202,11 @@ public final class GeneratedNames {
         return entries(name).stream().anyMatch(each -> each.role() == Role.REF);
     }
 
+    /** Returns the generated classes with this simple name. */
+    public List<Entry> named(String simpleName) {
+        return List.copyOf(bySimpleName.getOrDefault(simpleName, List.of()));
+    }
+
     /** Returns the generated classes with this name. */
     public List<Entry> entries(ClassName name) {
         return bySimpleName.getOrDefault(name.simpleName(), List.of()).stream()

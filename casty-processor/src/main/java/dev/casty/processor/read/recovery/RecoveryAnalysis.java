@@ -7,10 +7,13 @@ import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.Immutability;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeTable;
+import dev.casty.processor.read.call.OperationCalls;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.HandlerSources;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.SourceFiles;
@@ -38,6 +41,7 @@ public final class RecoveryAnalysis {
         var files = compilation.names().sourceFiles();
         var source = new ClassSource(
                 files,
+                each -> OperationCalls.rewriteCertain(compilation, each),
                 TypeHierarchy.of(actor).classes(),
                 Stream.concat(records(compilation, types), mentioned(compilation, files, actor))
                         .distinct()
@@ -53,7 +57,7 @@ public final class RecoveryAnalysis {
                         new InitializerCheck(code, provided(actor), holders::holdsFromConstruction).hazards(),
                         new RecordCheck(code).hazards(),
                         new BehaviorCheck(code).hazards(),
-                        new ViewCheck(code).hazards())
+                        new ViewCheck(code, HandlerSources.of(compilation, actor)).hazards())
                 .flatMap(each -> each)
                 .toList();
         return durable.with(holders::sharing, dependents(code), hazards);
@@ -66,12 +70,13 @@ public final class RecoveryAnalysis {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the records that the actor uses. */
+    /** Returns the records that the actor uses. Those of operations are left out, because only some builds see them. */
     private static Stream<TypeElement> records(Compilation compilation, TypeTable types) {
         return types.shapes().keySet().stream()
                 .filter(each -> types.shape(each) instanceof TypeShape.Product)
                 .flatMap(each -> compilation.find(TypeNames.erased(each).toString()).stream())
-                .filter(each -> each.getKind() == ElementKind.RECORD)
+                .filter(each -> each.getKind() == ElementKind.RECORD
+                        && Operations.actorOf(each).isEmpty())
                 .distinct()
                 .sorted(Comparator.comparing(Compilation::qualifiedName));
     }

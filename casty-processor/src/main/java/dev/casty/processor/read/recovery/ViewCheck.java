@@ -3,10 +3,12 @@ package dev.casty.processor.read.recovery;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.RecoveryHazard;
 import dev.casty.processor.model.RecoveryHazard.UnpersistedInView;
+import dev.casty.processor.read.element.HandlerSources;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  * Finds the fields that a {@code @View} method reads although recovery doesn't restore them. Rows are also computed from
  * instances on which no hook or handler has run, where such a field still has the value from the constructor.
  */
-record ViewCheck(ActorCode code) {
+record ViewCheck(ActorCode code, HandlerSources handlers) {
     /** No row is computed after the hooks that end an instance, so their changes don't matter. */
     private static final List<String> HANDLERS_AND_HOOKS =
             List.of("On", "OnResult", "OnChildFailure", "OnStart", "PostRestart");
@@ -53,12 +55,20 @@ record ViewCheck(ActorCode code) {
                 .map(each -> new UnpersistedInView(field.name(), each.name(), field.origin()));
     }
 
-    /** Calls are matched by name, so this leaves out the handlers, which often overload a helper. */
-    private static List<Tokens> viewCode(List<SourceMember> methods) {
+    /** Returns the view and the methods that it calls. A handler that takes a message often only overloads a helper. */
+    private List<Tokens> viewCode(List<SourceMember> methods) {
         var helpers = methods.stream().filter(each -> !each.hasAnnotation("On")).toList();
-        return ClassSource.calledFrom(helpers, List.of("View")).stream()
-                .map(SourceMember::tokens)
-                .toList();
+        var reached = new ArrayList<>(ClassSource.calledFrom(helpers, List.of("View")));
+        for (int at = 0; at < reached.size(); at++) {
+            var caller = reached.get(at);
+            reached.addAll(methods.stream()
+                    .filter(each -> !reached.contains(each))
+                    .filter(each -> each.hasAnnotation("On")
+                            ? handlers.isCalledIn(each, caller.body())
+                            : caller.calls(each.name()))
+                    .toList());
+        }
+        return reached.stream().map(SourceMember::tokens).toList();
     }
 
     /** A view that fills a field itself, or expects it to be null, doesn't rely on an earlier handler. */

@@ -1,6 +1,7 @@
 package dev.casty.processor.read.saga;
 
 import dev.casty.processor.model.SagaModel;
+import dev.casty.processor.read.element.NameScope;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package dev.casty.processor.read.saga;
 
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.HashSet;
 import java.util.Set;
@@ -41,7 +42,7 @@ record HiddenCode(Compilation compilation, TypeElement saga) {
                     || TypeHierarchy.of(type).contains(KnownTypes.GENERATED_REF);
         }
         return !seen.add(type)
-                || hasEmptyBody(type)
+                || (Operations.actorOf(type).isPresent() || hasEmptyBody(type))
                         && inheritsNoMethods(type)
                         && type.getRecordComponents().stream().allMatch(each -> isPlain(each.asType(), seen));
     }

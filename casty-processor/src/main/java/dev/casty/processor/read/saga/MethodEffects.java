@@ -1,5 +1,7 @@
 package dev.casty.processor.read.saga;
 
+import dev.casty.processor.read.call.OperationCalls;
+import dev.casty.processor.read.element.NameScope;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.HashSet;
@@ -126,10 +128,10 @@ final class MethodEffects {
         return message.is(0, "new") ? message.at(message.find("(") - 1) : "";
     }
 
-    /** Returns the expression before a dot, without a trailing {@code once(id)}. */
+    /** Returns the expression before a dot, without a trailing {@code once(id)} or timeout. */
     private Tokens target(int dot) {
         int name = body.is(dot - 1, ")") ? enclosingBracket(dot - 1) - 1 : dot - 1;
-        if (isSelected(name, "once")) {
+        if (isSelected(name, "once", OperationCalls.TIMEOUT)) {
             return target(name - 1);
         }
         return body.slice(Math.max(0, body.is(name - 1, ".") ? name - 2 : name), dot);

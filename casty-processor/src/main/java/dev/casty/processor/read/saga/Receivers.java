@@ -5,6 +5,7 @@ import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.NameScope;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;

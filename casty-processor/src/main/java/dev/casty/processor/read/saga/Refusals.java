@@ -3,6 +3,7 @@ package dev.casty.processor.read.saga;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.HandlerSources;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.source.SourceMember;
@@ -30,7 +31,7 @@ record Refusals(Compilation compilation) {
         return mayThrow && isDeclared
                 || code.stream().anyMatch(each -> refuses(each) || mentions(each, STEP_REFUSED))
                 || services.stream()
-                        .flatMap(each -> new SagaSource(compilation, each).methods().stream())
+                        .flatMap(each -> SagaSource.ofPeer(compilation, each).methods().stream())
                         .anyMatch(each -> mentions(each, STEP_REFUSED));
     }
 
@@ -39,9 +40,10 @@ record Refusals(Compilation compilation) {
         if (!Annotations.has(actor, KnownTypes.DURABLE)) {
             return false;
         }
-        var source = new SagaSource(compilation, actor);
+        var source = SagaSource.ofPeer(compilation, actor);
+        var sources = HandlerSources.of(compilation, actor);
         var handlers = source.methods().stream()
-                .filter(each -> each.hasAnnotation("On") && takes(each, message))
+                .filter(each -> sources.handles(each, message))
                 .toList();
         var code = handlers.isEmpty() ? source.methods() : source.calledFrom(handlers);
         // If the actor throws nothing itself, its declared refusals come from other classes, in any of its handlers.
@@ -49,11 +51,6 @@ record Refusals(Compilation compilation) {
                 || lists(actor, KnownTypes.ACTOR, "refusals")
                         && (code.stream().anyMatch(Refusals::throwsAnything)
                                 || source.methods().stream().noneMatch(Refusals::throwsAnything));
-    }
-
-    private static boolean takes(SourceMember handler, String message) {
-        var code = handler.tokens().simplified();
-        return code.inside(code.find("(")).list().contains(message);
     }
 
     private static boolean refuses(SourceMember method) {

@@ -1,13 +1,17 @@
 package dev.casty.processor.read.saga;
 
+import dev.casty.processor.read.call.OperationCalls;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.NameScope;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
+import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import javax.lang.model.element.TypeElement;
 
 /** The source of the methods of a saga, or of a class that it uses. There is none for a Kotlin class, whose stub has no bodies. */
@@ -15,12 +19,27 @@ public final class SagaSource {
     private final List<SourceMember> methods;
     private final NameScope scope;
 
-    public SagaSource(Compilation compilation, TypeElement saga) {
+    private SagaSource(Compilation compilation, TypeElement saga, Function<TypeElement, Tokens> tokensOf) {
         var readable = TypeHierarchy.of(saga).classes().stream()
                 .filter(each -> !KotlinClass.isKotlin(each))
                 .toList();
-        methods = new ClassSource(compilation.names().sourceFiles(), readable, List.of()).methods(List.of());
+        methods = new ClassSource(compilation.names().sourceFiles(), tokensOf, readable, List.of()).methods(List.of());
         scope = new NameScope(compilation, saga);
+    }
+
+    /** Reads a saga, with its calls of operations as messages. A call that may be one counts, since it may be an ask. */
+    public static SagaSource of(Compilation compilation, TypeElement saga, TypeReader types) {
+        return new SagaSource(compilation, saga, each -> {
+            var calls = OperationCalls.possible(compilation, each);
+            // The effects of a step depend on the records of its messages.
+            types.markUnresolvedUnless(!calls.awaitRecords());
+            return calls.asMessages();
+        });
+    }
+
+    /** Reads a service or an actor that a saga uses. */
+    static SagaSource ofPeer(Compilation compilation, TypeElement type) {
+        return new SagaSource(compilation, type, compilation.names().sourceFiles()::tokensOf);
     }
 
     /** Returns whether the name at an index is qualified by {@code this} or {@code super}. */

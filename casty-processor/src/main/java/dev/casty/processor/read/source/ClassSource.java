@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
@@ -22,9 +23,18 @@ public final class ClassSource {
 
     /** {@code hierarchy} starts with the class itself, and {@code used} are other classes whose code is of interest. */
     public ClassSource(SourceFiles files, Iterable<TypeElement> hierarchy, List<TypeElement> used) {
+        this(files, files::tokensOf, hierarchy, used);
+    }
+
+    /** {@code tokensOf} returns the tokens of the file of a class in the hierarchy. */
+    public ClassSource(
+            SourceFiles files,
+            Function<TypeElement, Tokens> tokensOf,
+            Iterable<TypeElement> hierarchy,
+            List<TypeElement> used) {
         for (var each : hierarchy) {
             var names = ClassName.get(each).simpleNames();
-            members.addAll(0, SourceMember.ofClass(files.tokensOf(each), names));
+            members.addAll(0, SourceMember.ofClass(tokensOf.apply(each), names));
             classNames.add(names.getLast());
         }
         knownTypes.addAll(nestedTypes());

@@ -86,6 +86,13 @@ public final class SourceFiles {
                 .toList();
     }
 
+    /** Returns whether a top-level class is in scope in a declaration's file, or is named there with its package. */
+    public boolean mayName(TypeElement user, ClassName type) {
+        return ClassName.get(user).packageName().equals(type.packageName())
+                || importsOf(user).contains(type.packageName() + ".*")
+                || textOf(user).toString().contains(type.canonicalName());
+    }
+
     private List<String> classNames(Source file, TypeElement type) {
         var own = elements.getPackageOf(type);
         var prefixes = Stream.concat(

@@ -157,15 +157,20 @@ public record Tokens(List<String> list) {
 
     /** Removes annotations, type arguments, and the class name in {@code Cart.this}. */
     public Tokens simplified() {
-        var kept = new ArrayList<String>();
+        return new Tokens(keptBySimplifying().stream().map(this::at).toList());
+    }
+
+    /** Returns the indexes of the tokens that {@link #simplified} keeps. */
+    public List<Integer> keptBySimplifying() {
+        var kept = new ArrayList<Integer>();
         for (int index = 0; index < size(); ) {
             int next = afterDecoration(index);
             if (next == index) {
-                kept.add(at(next++));
+                kept.add(next++);
             }
             index = next;
         }
-        return new Tokens(kept);
+        return kept;
     }
 
     private int afterDecoration(int index) {

@@ -1,9 +1,5 @@
-package dev.casty.processor.read.saga;
+package dev.casty.processor.read.element;
 
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.GeneratedNames;
-import dev.casty.processor.read.element.KnownTypes;
-import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +14,13 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /** Resolves the names in the methods of a class. It knows no local variables, so it takes one for a field of that name. */
-final class NameScope {
+public final class NameScope {
     /**
      * A class, field or method.
      *
      * @param end the index after the last token of its name
      */
-    record Resolved(Element element, int end) {}
+    public record Resolved(Element element, int end) {}
 
     private final Elements elements;
     private final String context;
@@ -33,7 +29,7 @@ final class NameScope {
     /** Imports such as {@code shop.Cart} and {@code shop.*}, in the order of their precedence. */
     private final List<String> imports = new ArrayList<>();
 
-    NameScope(Compilation compilation, TypeElement type) {
+    public NameScope(Compilation compilation, TypeElement type) {
         elements = compilation.elements();
         context = GeneratedNames.name(type, GeneratedNames.Role.CONTEXT).simpleName();
         for (Element around = type; around instanceof TypeElement each; around = around.getEnclosingElement()) {
@@ -80,13 +76,13 @@ final class NameScope {
     }
 
     /** Returns whether a type, as written in the source or printed by the compiler, is the context of the class. */
-    boolean isContext(String type) {
+    public boolean isContext(String type) {
         var simpleName = type.replaceFirst("<.*", "").replaceFirst(".*[. ]", "");
         return simpleName.equals(context) || simpleName.equals(KnownTypes.ACTOR_CONTEXT.simpleName());
     }
 
     /** Resolves the name that starts at an index, up to its first part that is not a package or a class. */
-    Optional<Resolved> resolve(Tokens code, int start) {
+    public Optional<Resolved> resolve(Tokens code, int start) {
         return Optional.ofNullable(members.get(key(code, start)))
                 .or(() -> imported(code.at(start)))
                 .map(each -> new Resolved(each, start + 1))
