@@ -251,6 +251,13 @@ public final class WalletRef extends GeneratedRef implements MethodRef<WalletRef
         }
 
         /**
+         * Returns this object, so that {@code deliverTo(ref).send()} compiles in every actor.
+         */
+        public OneWay send() {
+            return this;
+        }
+
+        /**
          * Sends a call of {@link Wallet#deposit} without waiting for it.
          */
         public void deposit(long cents, String card) {

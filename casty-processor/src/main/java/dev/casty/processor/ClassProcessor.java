@@ -19,6 +19,7 @@ import dev.casty.processor.read.ActorReader;
 import dev.casty.processor.read.ProjectionReader;
 import dev.casty.processor.read.SagaReader;
 import dev.casty.processor.read.UnionReader;
+import dev.casty.processor.read.call.MissedReplyReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.LombokChanges;
 import dev.casty.processor.read.element.Operations;
@@ -36,6 +37,7 @@ import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.ReservedMethodCheck;
 import dev.casty.processor.validate.SagaValidator;
 import dev.casty.processor.validate.actor.MissingParameterNames;
+import dev.casty.processor.validate.operation.MissedReplyError;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -142,9 +144,19 @@ final class ClassProcessor {
         return Stream.of(
                         actorValidator.validate(actor),
                         collisions.add(actor, compilation),
-                        limitValidator.validate(actor))
+                        limitValidator.validate(actor),
+                        missedReplies(type, actor, compilation))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static List<Violation> missedReplies(TypeElement type, ActorModel actor, Compilation compilation) {
+        return actor.resolved()
+                ? new MissedReplyReader(compilation, type, actor)
+                        .read().stream()
+                                .map(each -> MissedReplyError.of(each, actor))
+                                .toList()
+                : List.of();
     }
 
     private static boolean storesOrSends(ActorModel actor, Compilation compilation) {

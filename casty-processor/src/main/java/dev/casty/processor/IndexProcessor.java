@@ -75,7 +75,7 @@ public final class IndexProcessor extends AbstractProcessor {
     private void requireProvided() {
         var declared = processingEnv.getElementUtils().getModuleElement(module);
         if (declared != null) {
-            var reporter = new Reporter(processingEnv.getMessager(), processingEnv.getElementUtils());
+            var reporter = new Reporter(processingEnv.getMessager());
             ModuleProvidesCheck.check(ModuleReader.read(declared), written)
                     .ifPresent(violation -> reporter.print(List.of(violation)));
         }

@@ -15,6 +15,7 @@ import dev.casty.processor.read.source.BuildFolders;
 import dev.casty.processor.read.source.InputLog.Extent;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceLocator;
+import dev.casty.processor.report.Bookmark;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.validate.PlacementValidator;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -79,7 +81,7 @@ final class RoundProcessor {
         files = new SourceFiles(elements, new SourceLocator(elements, new BuildFolders(environment.getFiler())));
         names = new GeneratedNames(files);
         output = new RoundOutput(environment, build);
-        reporter = new Reporter(environment.getMessager(), elements);
+        reporter = new Reporter(environment.getMessager());
         defaults = DefaultsOption.read(environment);
         classes = new ClassProcessor(environment, reporter, defaults);
     }
@@ -111,7 +113,11 @@ final class RoundProcessor {
         // After an error javac runs no further round. Eclipse does, and keeps the files for the next build.
         boolean stopsAtError = build.tool() != BuildTool.ECLIPSE;
         boolean holdsErrors = stopsAtError && !round.processingOver() && mayAwaitOperations(results);
-        reporter.holdErrors(holdsErrors);
+        if (holdsErrors) {
+            reporter.holdErrors(this::bookmark);
+        } else {
+            reporter.releaseErrors();
+        }
         reporter.placeWith(UnaryOperator.identity());
         reporter.print(misplaced);
         finish(results, hasErrors && stopsAtError && !holdsErrors, compilation);
@@ -124,6 +130,11 @@ final class RoundProcessor {
     private boolean mayAwaitOperations(List<ClassResult> results) {
         return results.stream().anyMatch(each -> !each.complete())
                 && results.stream().anyMatch(this::hasNewOperations);
+    }
+
+    /** ECJ keeps the positions of the old elements, and has none for new parameters. */
+    private Supplier<Origin> bookmark(Origin origin) {
+        return build.tool() == BuildTool.ECJ ? () -> origin : new Bookmark(origin, environment.getElementUtils())::find;
     }
 
     private boolean hasNewOperations(ClassResult result) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,21 @@ class KotlinPropertyAnnotationsTest {
         assertThat(compile(List.of(STUB), "library", "-g:none").errors()).isEmpty();
 
         assertAnnotationsAreRead(compile(List.of(actor()), "out", "-proc:only"));
+    }
+
+    @Test
+    void oneThatAValueClassHidesIsReported() {
+        var sources = new Sources(temp).add("t/Child.java", """
+            package t;
+            import dev.casty.annotation.*;
+            @Actor @Durable final class Child extends Parent { @On void set(String text) {} }
+            """).files();
+        sources.addAll(List.of(STUB.resolveSibling("Parent.java"), STUB.resolveSibling("Id.java")));
+
+        assertThat(compile(sources, "out", "-proc:only").diagnostics())
+                .map(each -> each.getKind() + " " + each.getMessage(Locale.ROOT))
+                .anyMatch(
+                        each -> each.startsWith("WARNING [CASTY-0421] Casty ignores the annotations of Parent.count"));
     }
 
     private static void assertAnnotationsAreRead(Compiled compiled) {

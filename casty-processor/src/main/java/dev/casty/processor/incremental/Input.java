@@ -3,12 +3,14 @@ package dev.casty.processor.incremental;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.Operations;
 import dev.casty.processor.read.source.InputLog.Extent;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 
 /** A top-level class from which code was generated, with a checksum of what mattered in it. */
@@ -39,7 +41,7 @@ record Input(ClassName type, Extent extent, int checksum) {
         var words = extent == Extent.WHOLE
                 ? Stream.concat(Stream.of(text), annotationValues(type))
                 : OUTLINE.matcher(text).results().map(MatchResult::group);
-        return Stream.concat(named.filter(each -> !each.matches(".*(Ref|Context)")), words)
+        return Stream.concat(named.filter(each -> !each.matches(".*(Ref|Context|Op)")), words)
                 .toList();
     }
 
@@ -72,6 +74,14 @@ record Input(ClassName type, Extent extent, int checksum) {
 
     private static Stream<Element> withMembers(TypeElement type) {
         return Declarations.withNested(type)
-                .flatMap(each -> Stream.concat(Stream.of(each), each.getEnclosedElements().stream()));
+                .flatMap(each -> Stream.concat(Stream.of(each), each.getEnclosedElements().stream()))
+                .flatMap(each -> Stream.concat(Stream.of(each), arguments(each)));
+    }
+
+    /** The names and annotations of an operation's parameters determine its stored form. */
+    private static Stream<? extends Element> arguments(Element member) {
+        return member instanceof ExecutableElement method && Operations.isDeclaredAsOne(method)
+                ? method.getParameters().stream()
+                : Stream.empty();
     }
 }

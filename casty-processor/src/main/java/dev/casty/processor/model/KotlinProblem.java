@@ -26,6 +26,8 @@ public record KotlinProblem(Kind kind, String subject, String detail, Origin ori
         OVERLOADED_OPERATION,
         /** An annotated function is invisible to Java, and the compiler is too old to record its annotations. */
         UNKNOWN_ANNOTATIONS,
+        /** An older compiler has put the annotations of a property on a constructor that is invisible to Java. */
+        HIDDEN_ANNOTATIONS,
         /** The backing field of a durable property is invisible to Java. */
         HIDDEN_PROPERTY,
         /** The type of a durable property is a value class, named in the detail. */

@@ -95,12 +95,26 @@ final class KotlinActorReader {
                 readFunctions(kotlin);
                 if (hasState) {
                     readState(kotlin, isActor);
+                    readHiddenAnnotations(kotlin);
                 }
                 if (hasState && isActor) {
                     readConfiguration(type, kotlin);
                 }
             });
         }
+    }
+
+    private void readHiddenAnnotations(KotlinClass kotlin) {
+        var type = kotlin.element();
+        kotlin.metadata().constructors().stream()
+                .limit(1)
+                .map(ClassMetadata.Constructor::parameters)
+                .filter(all -> all.stream().anyMatch(each -> KotlinClass.isValueClass(compilation, each.type())))
+                .flatMap(List::stream)
+                .filter(each -> each.hasUnknownAnnotations() && !Annotations.suppresses(type, UNUSABLE))
+                .filter(each ->
+                        kotlin.stored().stream().anyMatch(field -> field.name().equals(each.name())))
+                .forEach(each -> add(Kind.HIDDEN_ANNOTATIONS, type, each.name(), "", type));
     }
 
     private void readFailure(TypeElement type) {

@@ -12,11 +12,11 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /** Finds a position again in a later round. javac recreates the members of a class, and has no line for the old ones. */
-final class Bookmark {
+public final class Bookmark {
     private final Origin old;
     private final Supplier<Element> element;
 
-    Bookmark(Origin origin, Elements elements) {
+    public Bookmark(Origin origin, Elements elements) {
         old = origin;
         element = finderOf(origin.element(), elements);
     }
@@ -45,7 +45,7 @@ final class Bookmark {
                 .map(Element.class::cast);
     }
 
-    Origin find() {
+    public Origin find() {
         var found = element.get();
         var annotation = old.annotation();
         return found.getAnnotationMirrors().stream()

@@ -6,10 +6,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.annotation.processing.Messager;
-import javax.lang.model.util.Elements;
 import javax.tools.Diagnostic.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints violations as compiler diagnostics. It drops duplicates, which occur when several actors inherit the same
@@ -17,7 +19,6 @@ import javax.tools.Diagnostic.Kind;
  */
 public final class Reporter {
     private final Messager messager;
-    private final Elements elements;
     private final Set<Printed> printed = new HashSet<>();
 
     private UnaryOperator<Origin> placement = UnaryOperator.identity();
@@ -25,11 +26,11 @@ public final class Reporter {
     /** Prints the errors that are being held back. */
     private final List<Runnable> held = new ArrayList<>();
 
-    private boolean isHolding;
+    /** Null unless errors are being held back. */
+    private @Nullable Function<Origin, Supplier<Origin>> bookmarks;
 
-    public Reporter(Messager messager, Elements elements) {
+    public Reporter(Messager messager) {
         this.messager = messager;
-        this.elements = elements;
     }
 
     /** Sets the function that chooses the position of each later error and warning. */
@@ -37,13 +38,15 @@ public final class Reporter {
         this.placement = placement;
     }
 
-    /** Starts to hold back errors, or stops and prints them. */
-    public void holdErrors(boolean holds) {
-        isHolding = holds;
-        if (!holds) {
-            held.forEach(Runnable::run);
-            held.clear();
-        }
+    /** Holds back the following errors. The function keeps a position until they are printed. */
+    public void holdErrors(Function<Origin, Supplier<Origin>> bookmarks) {
+        this.bookmarks = bookmarks;
+    }
+
+    public void releaseErrors() {
+        bookmarks = null;
+        held.forEach(Runnable::run);
+        held.clear();
     }
 
     public boolean hasHeldErrors() {
@@ -68,9 +71,9 @@ public final class Reporter {
 
     private void print(Kind kind, Violation violation) {
         var origin = placement.apply(violation.origin());
-        if (isHolding && kind == Kind.ERROR) {
-            var bookmark = new Bookmark(origin, elements);
-            held.add(() -> print(kind, violation, bookmark.find()));
+        if (bookmarks != null && kind == Kind.ERROR) {
+            var bookmark = bookmarks.apply(origin);
+            held.add(() -> print(kind, violation, bookmark.get()));
         } else {
             print(kind, violation, origin);
         }

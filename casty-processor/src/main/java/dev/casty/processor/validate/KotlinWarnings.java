@@ -104,6 +104,16 @@ public record KotlinWarnings(ActorModel actor) {
                                 "kapt cannot infer the result type of " + problem.subject() + " from a generated type")
                         .because("the reply type becomes Any, and the generated code does not compile if it is Unit")
                         .help("declare the result type, or use a block body"));
+            case HIDDEN_ANNOTATIONS ->
+                Stream.of(Violation.of(
+                                Code.UNUSABLE_KOTLIN,
+                                problem.origin(),
+                                "Casty ignores the annotations of " + problem.subject() + ", including a @StableName")
+                        .because("before Kotlin 2.4 they are on the constructor, which takes a value class and is"
+                                + " therefore not visible to Java")
+                        .help(
+                                "write @field: before each of Casty's annotations, as in @field:StableName;",
+                                "if none is Casty's, annotate the class with " + suppression(Code.UNUSABLE_KOTLIN)));
             case UNKNOWN_ANNOTATIONS ->
                 Stream.of(Violation.of(
                                 Code.UNUSABLE_KOTLIN,

@@ -46,13 +46,16 @@ final class ReachableActors {
                 .forEach(each -> visit(types.unresolved(each.name().canonicalName(), user)));
     }
 
-    /** Returns the actors that have operations, sorted by name. */
-    List<ActorMethods> withOperations() {
+    /** Returns the actors, sorted by name. */
+    List<ActorMethods> all() {
         return actors.stream()
                 .sorted(Comparator.comparing(Compilation::qualifiedName))
                 .map(each -> new ActorMethods(types, each))
-                .filter(each -> !each.operations().isEmpty())
                 .toList();
+    }
+
+    List<ActorMethods> withOperations() {
+        return all().stream().filter(each -> !each.operations().isEmpty()).toList();
     }
 
     /** Records every class that the search has read. */

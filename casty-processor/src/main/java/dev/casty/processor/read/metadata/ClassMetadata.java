@@ -44,7 +44,8 @@ public record ClassMetadata(
 
     public record Constructor(boolean isPrivate, List<Parameter> parameters) {}
 
-    public record Parameter(String name, Type type, boolean hasDefault) {}
+    /** A parameter. {@code hasUnknownAnnotations} is as for a {@link Function}. */
+    public record Parameter(String name, Type type, boolean hasDefault, boolean hasUnknownAnnotations) {}
 
     /**
      * A property.

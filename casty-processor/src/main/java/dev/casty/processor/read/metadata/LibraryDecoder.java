@@ -56,7 +56,7 @@ public final class LibraryDecoder implements MetadataDecoder {
                 type.getSealedSubclasses().stream().map(LibraryDecoder::dotted).toList(),
                 type.getConstructors().stream()
                         .sorted(Comparator.comparing(Attributes::isSecondary))
-                        .map(LibraryDecoder::constructor)
+                        .map(each -> constructor(each, recordsAnnotations))
                         .toList(),
                 type.getProperties().stream().map(LibraryDecoder::property).toList(),
                 type.getFunctions().stream()
@@ -90,16 +90,19 @@ public final class LibraryDecoder implements MetadataDecoder {
         return Attributes.isData(type) && !type.getConstructors().isEmpty() ? Kind.DATA_CLASS : Kind.OTHER;
     }
 
-    private static Constructor constructor(KmConstructor constructor) {
+    private static Constructor constructor(KmConstructor constructor, boolean recordsAnnotations) {
         return new Constructor(
                 Attributes.getVisibility(constructor) == Visibility.PRIVATE,
-                parameters(constructor.getValueParameters()));
+                parameters(constructor.getValueParameters(), recordsAnnotations));
     }
 
-    private static List<Parameter> parameters(List<KmValueParameter> parameters) {
+    private static List<Parameter> parameters(List<KmValueParameter> parameters, boolean recordsAnnotations) {
         return parameters.stream()
-                .map(each ->
-                        new Parameter(each.getName(), type(each.getType()), Attributes.getDeclaresDefaultValue(each)))
+                .map(each -> new Parameter(
+                        each.getName(),
+                        type(each.getType()),
+                        Attributes.getDeclaresDefaultValue(each),
+                        !recordsAnnotations && JvmAttributes.getHasAnnotationsInBytecode(each)))
                 .toList();
     }
 
@@ -146,7 +149,7 @@ public final class LibraryDecoder implements MetadataDecoder {
         return new Function(
                 function.getName(),
                 jvmName.isEmpty() ? function.getName() : jvmName,
-                parameters(function.getValueParameters()),
+                parameters(function.getValueParameters(), recordsAnnotations),
                 type(function.getReturnType()),
                 names(function.getAnnotations()),
                 !recordsAnnotations && JvmAttributes.getHasAnnotationsInBytecode(function));

@@ -80,6 +80,7 @@ public final class KotlinDeclarationRule implements Rule<ActorModel> {
                         "has Kotlin metadata that cannot be read: " + problem.detail(),
                         "use the unmodified casty-processor jar, in a version that supports your Kotlin compiler");
             case UNKNOWN_ANNOTATIONS,
+                    HIDDEN_ANNOTATIONS,
                     DELEGATION,
                     SHARED_STATE,
                     INFERRED_RESULT,

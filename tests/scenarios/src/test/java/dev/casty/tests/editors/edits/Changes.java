@@ -105,6 +105,7 @@ record Changes(Application app) {
         saga.steps.add(app.newName("step"));
         saga.argument = app.anyFor(saga, ValueClass.class).orElse(null);
         saga.rule = app.anyFor(saga, RuleClass.class).orElse(null);
+        saga.asked = app.anyMessageFor(saga).orElse(null);
         return added(saga);
     }
 
@@ -196,11 +197,12 @@ record Changes(Application app) {
 
     private Optional<String> changeSaga() {
         return change(SagaClass.class, saga -> {
-            switch (app.random.nextInt(5)) {
+            switch (app.random.nextInt(6)) {
                 case 0 -> saga.steps.add(app.newName("step"));
                 case 1 -> saga.steps.set(0, app.newName("step"));
                 case 2 -> removeAny(saga.steps.subList(1, saga.steps.size()));
                 case 3 -> saga.methods.add(app.newName("method"));
+                case 4 -> saga.asked = app.anyMessageFor(saga).orElse(null);
                 default -> saga.rule = app.anyFor(saga, RuleClass.class).orElse(null);
             }
         });

@@ -17,6 +17,10 @@ final class SagaClass extends Declared {
     @Nullable
     RuleClass rule;
 
+    /** The message that each step asks. */
+    @Nullable
+    MessageClass asked;
+
     SagaClass(String name, Place place, String keyPrefix) {
         super(name, place);
         this.keyPrefix = keyPrefix;
@@ -31,6 +35,10 @@ final class SagaClass extends Declared {
                 "int done;",
                 name + "(String id) {}",
                 "@Start void begin(Begin message) {}"));
+        if (asked != null && asked.exists()) {
+            members.add(asked.actor.refIn(file) + " receiver;");
+            call += asked.call("receiver", file) + "; ";
+        }
         for (var each : steps) {
             members.add("@Step(undo = \"" + each + "Undone\") void " + each + "() { " + call + "done++; }");
             members.add("void " + each + "Undone() { done--; }");
