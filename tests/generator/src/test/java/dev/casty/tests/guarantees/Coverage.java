@@ -51,6 +51,15 @@ final class Coverage {
         count("repairs", trace.all(Repaired.class).size());
     }
 
+    /** Counts the items of {@link StoredBytes}. */
+    void addStored(List<String> items) {
+        count("stored items", items.size());
+        count("stored bytes", items.stream().mapToLong(String::length).sum());
+        count("stored items with a delivery", items, each -> each.contains("Worker$Delivery"));
+        count("logged events", items, each -> each.startsWith("event "));
+        count("rows of request ids", items, each -> each.startsWith("request "));
+    }
+
     long of(String name) {
         return counts.get(name);
     }

@@ -4,7 +4,6 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import dev.casty.tests.guarantees.execution.InjectedFailure;
-import dev.casty.tests.guarantees.execution.Tracked;
 import dev.casty.tests.guarantees.execution.World;
 import dev.casty.tests.guarantees.program.Program;
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 /** The non-durable actor that calls the simulated external system. */
 @Actor
 final class Gateway {
-    record BlockingCall(int effect, Peers peers) implements Tracked {}
+    record BlockingCall(int effect, Peers peers) {}
 
-    record StageCall(int effect, Peers peers) implements Tracked {}
+    record StageCall(int effect, Peers peers) {}
 
-    record OneWayCall(int effect) implements Tracked {}
+    record OneWayCall(int effect) {}
 
     private final World world;
     private final int instance;
@@ -29,7 +28,7 @@ final class Gateway {
 
     @On
     Worker.Reply blocking(BlockingCall call, GatewayContext ctx) {
-        if (!succeeds(call, ctx)) {
+        if (!succeeds(call.effect(), ctx)) {
             throw new InjectedFailure(true);
         }
         return new Worker.Reply(call.effect(), call.peers());
@@ -37,20 +36,19 @@ final class Gateway {
 
     @On
     CompletionStage<Worker.Reply> stage(StageCall call, GatewayContext ctx) {
-        return succeeds(call, ctx)
+        return succeeds(call.effect(), ctx)
                 ? CompletableFuture.completedFuture(new Worker.Reply(call.effect(), call.peers()))
                 : CompletableFuture.failedFuture(new InjectedFailure(true));
     }
 
     @On
     void oneWay(OneWayCall call, GatewayContext ctx) {
-        if (!succeeds(call, ctx)) {
+        if (!succeeds(call.effect(), ctx)) {
             throw new InjectedFailure(true);
         }
     }
 
-    private boolean succeeds(Tracked call, GatewayContext ctx) {
-        return world.call(
-                Program.GATEWAY, instance, call.effect(), ctx.deliveryId().orElse(""));
+    private boolean succeeds(int effect, GatewayContext ctx) {
+        return world.call(Program.GATEWAY, instance, effect, ctx.deliveryId().orElse(""));
     }
 }

@@ -143,10 +143,10 @@ final class Interpreter {
     }
 
     private void start(Command.InMemory work) {
-        var signal = new Worker.Signal(
-                create(work instanceof Command.Tell tell ? tell.receiver() : worker.name, work), peers);
+        int id = create(work instanceof Command.Tell tell ? tell.receiver() : worker.name, work);
+        var signal = new Worker.Signal(id, peers);
         switch (work) {
-            case Command.Tell tell -> freshRef(tell.receiver()).send(signal);
+            case Command.Tell tell -> freshRef(tell.receiver()).send(new Worker.Signal(id, peers));
             case Command.Schedule timer ->
                 world.timers(worker).add(ctx.schedule(Duration.ofMillis(timer.millis()), signal));
             case Command.Watch watch -> ctx.watch(peers.workers().get(watch.target()), signal);

@@ -36,26 +36,26 @@ public record TypedClient(Recorder recorder) implements Client {
     public CompletableFuture<Integer> ask(ActorRef worker, int request, Refs refs) {
         var ref = (WorkerRef) worker;
         return isDeferred(request)
-                ? ref.askAsync(deferredRequest(request, refs), ASK_TIMEOUT)
-                : ref.askAsync(request(request, refs), ASK_TIMEOUT);
+                ? ref.askAsync(new Worker.DeferredRequest(request, peers(refs), cargo(request)), ASK_TIMEOUT)
+                : ref.askAsync(new Worker.Request(request, peers(refs), cargo(request)), ASK_TIMEOUT);
     }
 
     @Override
     public CompletableFuture<Integer> askOnce(ActorRef worker, int request, Refs refs) {
         var once = ((WorkerRef) worker).once("request " + request);
         return isDeferred(request)
-                ? once.askAsync(deferredRequest(request, refs), ASK_TIMEOUT)
-                : once.askAsync(request(request, refs), ASK_TIMEOUT);
+                ? once.askAsync(new Worker.DeferredRequest(request, peers(refs), cargo(request)), ASK_TIMEOUT)
+                : once.askAsync(new Worker.Request(request, peers(refs), cargo(request)), ASK_TIMEOUT);
     }
 
     @Override
     public int ask(Transaction transaction, ActorRef worker, int request, Refs refs) {
-        return ((WorkerRef) worker).within(transaction).ask(request(request, refs));
+        return ((WorkerRef) worker).within(transaction).ask(new Worker.Request(request, peers(refs), cargo(request)));
     }
 
     @Override
     public Object delivery(int effect, Refs refs) {
-        return new Worker.Delivery(effect, peers(refs), Cargo.of(effect, recorder));
+        return new Worker.Delivery(effect, peers(refs), cargo(effect));
     }
 
     @Override
@@ -77,12 +77,8 @@ public record TypedClient(Recorder recorder) implements Client {
         return recorder.effect(request).command().deferral().isPresent();
     }
 
-    private Worker.DeferredRequest deferredRequest(int request, Refs refs) {
-        return new Worker.DeferredRequest(request, peers(refs), Cargo.of(request, recorder));
-    }
-
-    private Worker.Request request(int request, Refs refs) {
-        return new Worker.Request(request, peers(refs), Cargo.of(request, recorder));
+    private Cargo cargo(int effect) {
+        return Cargo.of(effect, recorder);
     }
 
     private static Peers peers(Refs refs) {

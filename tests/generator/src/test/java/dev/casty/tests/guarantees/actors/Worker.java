@@ -16,7 +16,6 @@ import dev.casty.annotation.RequestRetention;
 import dev.casty.tests.guarantees.execution.Client;
 import dev.casty.tests.guarantees.execution.Declined;
 import dev.casty.tests.guarantees.execution.InjectedFailure;
-import dev.casty.tests.guarantees.execution.Tracked;
 import dev.casty.tests.guarantees.execution.World;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
@@ -44,14 +43,14 @@ import java.util.function.Function;
 final class Worker {
     record Request(int effect, Peers peers, Cargo cargo) {}
 
-    record Delivery(int effect, Peers peers, Cargo cargo) implements Tracked {}
+    record Delivery(int effect, Peers peers, Cargo cargo) {}
 
-    record Reply(int effect, Peers peers) implements Tracked {}
+    record Reply(int effect, Peers peers) {}
 
-    record Reminder(int effect, Peers peers, Cargo cargo) implements Tracked {}
+    record Reminder(int effect, Peers peers, Cargo cargo) {}
 
     /** A repeating reminder that was set by the start hook. */
-    record Tick(int effect) implements Tracked {}
+    record Tick(int effect) {}
 
     record Invocation(int effect, Peers peers, Cargo cargo) {}
 
@@ -76,9 +75,9 @@ final class Worker {
 
     /** An event for another worker. The components of its key have the same names as those of the emitter's key. */
     record Published(String name, int version, int attempt, int index, int effect, Peers peers, Cargo cargo)
-            implements Event, Tracked {}
+            implements Event {}
 
-    record Exported(int attempt, int index, int effect) implements Event, Tracked {}
+    record Exported(int attempt, int index, int effect) implements Event {}
 
     /** The limit that this release declares for deliveries, or 0 if it has no {@code @Retry} for them. */
     static final int DELIVERY_ATTEMPTS = 0;
@@ -251,7 +250,7 @@ final class Worker {
 
         @On
         void effect(Published message, WorkerContext ctx) {
-            published(message, ctx);
+            Worker.this.published(message, ctx);
         }
 
         @On

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the dead letters of effects, and the actors that supervision has stopped. */
 final class EventRecorder implements SystemListener {
-    /** A dead letter that was not decoded is reported by the name of its class. */
+    /** The messages of effects, in both styles. A dead letter that was not decoded is reported by its name. */
     private static final Pattern TRACKED_CLASS = Pattern.compile(
-            "Worker.(Delivery|Shipment|Parcel|Reply|Reminder|Tick|Published|Exported)|Gateway.\\w+Call|Emitted");
+            "(?i)Worker(Op)?.(Delivery|Shipment|Parcel|Reply|Reminder|Tick|Published|Exported)|Gateway.\\S+Call|Emitted");
 
     private final Recorder recorder;
 
@@ -36,11 +36,10 @@ final class EventRecorder implements SystemListener {
         }
         if (event instanceof SystemEvent.DeadLetter letter && !isDrop(letter)) {
             var content = letter.message() instanceof Emitted<?> emitted ? emitted.event() : letter.message();
-            if (content instanceof Tracked message) {
-                recorder.add(new DeadLetter(recorder.now(), name, message.effect()));
-            } else if (content instanceof String type
-                    && TRACKED_CLASS.matcher(type).find()) {
-                recorder.add(new DeadLetter(recorder.now(), name, 0));
+            var type =
+                    content instanceof String text ? text : content.getClass().getName();
+            if (TRACKED_CLASS.matcher(type).find()) {
+                recorder.add(new DeadLetter(recorder.now(), name, content instanceof String ? 0 : effectOf(content)));
             }
         } else if (event instanceof SystemEvent.ActorGaveUp gaveUp) {
             boolean inEffect = gaveUp.cause() instanceof InjectedFailure failure && failure.inEffect();
@@ -51,6 +50,17 @@ final class EventRecorder implements SystemListener {
     @Override
     public void effectStuck(StuckEffect effect) {
         recorder.add(new Stuck(recorder.now(), name(effect.sender()), name(effect.receiver()), effect.lastCause()));
+    }
+
+    /** Uses reflection, because the generated record of an operation can't implement an interface of the tests. */
+    private static int effectOf(Object message) {
+        try {
+            var accessor = message.getClass().getMethod("effect");
+            accessor.setAccessible(true);
+            return (int) accessor.invoke(message);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(message.getClass() + " must have the component effect", e);
+        }
     }
 
     /** The {@link Operator} records which effect it drops. The event would excuse the loss of any other one too. */

@@ -5,6 +5,9 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,12 +19,12 @@ final class RestorableJournal implements Journal {
     private final Supplier<Journal> empty;
     private Journal journal;
     private Runnable beforeOpen = () -> {};
-    private final Consumer<OpenJournal> atEachStart;
+    private final JournalObserver observer;
 
-    RestorableJournal(Supplier<Journal> empty, Consumer<OpenJournal> atEachStart) {
+    RestorableJournal(Supplier<Journal> empty, JournalObserver observer) {
         this.empty = empty;
         journal = empty.get();
-        this.atEachStart = atEachStart;
+        this.observer = observer;
     }
 
     /** Passes a copy of the contents to the task before the journal is next opened. Its edits take effect. */
@@ -41,8 +44,8 @@ final class RestorableJournal implements Journal {
         beforeOpen.run();
         beforeOpen = () -> {};
         var open = journal.open();
-        atEachStart.accept(open);
-        return open;
+        observer.opened(open);
+        return new Observed(open);
     }
 
     private Map<String, List<Entry>> contents() {
@@ -62,6 +65,27 @@ final class RestorableJournal implements Journal {
                     open.append(key, ++sequence, entry.kind(), entry.payload(), new MustSucceed());
                 }
             });
+        }
+    }
+
+    private final class Observed extends ForwardingJournal implements CommitJournal {
+        private final OpenJournal open;
+
+        Observed(OpenJournal open) {
+            super(open);
+            this.open = open;
+        }
+
+        @Override
+        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+            CommitJournal.super.append(key, sequence, kind, payload, receipt);
+        }
+
+        @Override
+        public void commit(Commit commit) {
+            var sealed = commit.sealed();
+            observer.committed(sealed);
+            sealed.submitTo(open);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.execution;
 
+import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.testkit.ClusterSimulation;
@@ -15,6 +16,7 @@ import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
+import dev.casty.tests.guarantees.release.Style;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Healed;
@@ -92,57 +94,73 @@ public final class Runner {
 
     /** Like {@link #run(Program, Set)}, and passes the journal of a single node to a task before each of its starts. */
     public static Trace run(Program program, Set<Kind> kinds, Consumer<OpenJournal> atEachStart) {
-        compileReleases(program);
+        return run(program, kinds, Style.ORIGINAL, new JournalObserver() {
+            @Override
+            public void opened(OpenJournal journal) {
+                atEachStart.accept(journal);
+            }
+        });
+    }
+
+    /** Like {@link #run(Program, Set)}, with the actors in the given style. */
+    public static Trace run(Program program, Set<Kind> kinds, Style style, JournalObserver observer) {
+        compileReleases(program, style);
         // Simulated threads are virtual. Any other thread belongs to a system that another test has left running.
         try (var log = new LogRecorder(Thread::isVirtual)) {
-            return ReleaseLoader.of(Release.FIRST, program.defaults())
+            return ReleaseLoader.of(Release.FIRST, program.defaults(), style)
                     .as(() -> program.storage().isCluster()
-                            ? inCluster(program, kinds, log)
-                            : inOneProcess(program, kinds, log, atEachStart));
+                            ? inCluster(program, kinds, style, log, observer)
+                            : inOneProcess(program, kinds, style, log, observer));
         }
     }
 
-    private static Trace inCluster(Program program, Set<Kind> kinds, LogRecorder log) {
+    private static Trace inCluster(
+            Program program, Set<Kind> kinds, Style style, LogRecorder log, JournalObserver observer) {
         var trace = new AtomicReference<Trace>();
+        var journals = new ArrayList<Journal>();
         Consumer<ClusterSimulation> test = simulation -> {
             var recorder = new Recorder(program, () -> simulation.now().toMillis());
             var world = new World(
-                    program, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
+                    program, style, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
             log.recordTo(recorder);
             trace.set(new Runner(new Cluster(new SimulatedEnvironment(simulation, world), world), world, kinds).run());
+            journals.addAll(SimulationInternals.journals(simulation));
         };
         if (program.storage() == Storage.SHARED) {
             ClusterSimulation.runWithSharedJournal(program.seed(), Cluster.NODES, test);
         } else {
             ClusterSimulation.run(program.seed(), Cluster.NODES, test);
         }
+        journals.forEach(observer::ended);
         return trace.get();
     }
 
     private static Trace inOneProcess(
-            Program program, Set<Kind> kinds, LogRecorder log, Consumer<OpenJournal> atEachStart) {
+            Program program, Set<Kind> kinds, Style style, LogRecorder log, JournalObserver observer) {
         var trace = new AtomicReference<Trace>();
         var journal = new RestorableJournal(
-                program.storage() == Storage.FILE ? SynchronousFileJournal::new : MemoryJournal::new, atEachStart);
-        Simulation.run(
-                program.seed(),
-                program.storage() == Storage.DATABASE ? new SharedMemoryJournal() : journal,
-                simulation -> {
-                    var recorder = new Recorder(program, () -> simulation.now().toMillis());
-                    var world = new World(
-                            program, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
-                    log.recordTo(recorder);
-                    trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
-                });
+                program.storage() == Storage.FILE ? SynchronousFileJournal::new : MemoryJournal::new, observer);
+        var database = new SharedMemoryJournal();
+        Simulation.run(program.seed(), program.storage() == Storage.DATABASE ? database : journal, simulation -> {
+            var recorder = new Recorder(program, () -> simulation.now().toMillis());
+            var world = new World(
+                    program, style, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
+            log.recordTo(recorder);
+            trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
+        });
+        if (program.storage() == Storage.DATABASE) {
+            observer.ended(database);
+        }
         return trace.get();
     }
 
     /** Runs a program on PostgreSQL, in real time. The environment must be unused. */
     public static Trace run(Program program, Set<Kind> kinds, PostgresEnvironment environment) {
-        compileReleases(program);
+        compileReleases(program, Style.ORIGINAL);
         try (var log = new LogRecorder(any -> true)) {
             var world = new World(
                     program,
+                    Style.ORIGINAL,
                     new Recorder(program, environment::millis),
                     (delay, task) -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
                             .execute(task));
@@ -153,10 +171,10 @@ public final class Runner {
     }
 
     /** Compiling during the run would look like a stall, and a compile error like a violation of every program. */
-    private static void compileReleases(Program program) {
+    private static void compileReleases(Program program, Style style) {
         for (var action : program.actions()) {
             if (action instanceof Action.Deploy deploy) {
-                ReleaseLoader.of(deploy.release(), program.defaults());
+                ReleaseLoader.of(deploy.release(), program.defaults(), style);
             }
         }
     }

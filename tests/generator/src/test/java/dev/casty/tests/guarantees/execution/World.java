@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
+import dev.casty.tests.guarantees.release.Style;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Unexpected;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.function.BiConsumer;
 /** Everything outside the actors: the program, the recorder and the external system. All nodes share one instance. */
 public final class World {
     private final Program program;
+    private final Style style;
     private final Recorder recorder;
     private final SimulatedOutbox outbox;
     private final Map<Release, Client> clients = new ConcurrentHashMap<>();
@@ -41,9 +43,10 @@ public final class World {
     private volatile boolean isRepaired;
 
     /** The scheduler runs tasks outside the nodes. */
-    World(Program program, Recorder recorder, BiConsumer<Duration, Runnable> scheduler) {
+    World(Program program, Style style, Recorder recorder, BiConsumer<Duration, Runnable> scheduler) {
         this.scheduler = scheduler;
         this.program = program;
+        this.style = style;
         this.recorder = recorder;
         outbox = new SimulatedOutbox(this);
     }
@@ -61,7 +64,7 @@ public final class World {
     }
 
     ReleaseLoader loader(Release release) {
-        return ReleaseLoader.of(release, program.defaults());
+        return ReleaseLoader.of(release, program.defaults(), style);
     }
 
     Client client(Release release) {

@@ -90,17 +90,14 @@ final class Changes {
         sources.replace("BankAccount", "int balance = ", "int bookings; @StableName(\"balance\") $0");
         sources.replace("BankAccount", "balance \\+=", "bookings++; $0");
         sources.replace("BankAccount", "(?<!\")\\bbalance\\b", "funds");
-        sources.replace(
-                "BankAccount",
-                "int amount\\) \\{",
-                "int amount, java.util.Optional<String> note) { Book(int operation, int amount) { this(operation,"
-                        + " amount, java.util.Optional.empty()); }");
+        sources.replace("BankAccount", "int amount\\) \\{", "int amount, java.util.Optional<String> note) {");
+        sources.replaceEverywhere("new (BankAccount\\.)?Book\\(" + Sources.ARGUMENTS, "$0, java.util.Optional.empty()");
         sources.replace("Payment", "void pay", "@StableName(\"pay\") void charge");
     }
 
     private void sendNewMessage() {
         sources.replace("Worker", "record Read\\(", """
-            record Parcel(int effect, Peers peers, Cargo cargo) implements Tracked {}
+            record Parcel(int effect, Peers peers, Cargo cargo) {}
 
             @On
             @Retry(maxAttempts = 1)

@@ -16,17 +16,17 @@ import java.util.Map;
 final class Loaders {
     private static final String ACTOR_LISTINGS = ReleaseLoader.LISTINGS + "actors";
 
-    private record Key(Release release, Defaults defaults) {}
+    private record Key(Release release, Defaults defaults, Style style) {}
 
     private final Map<Key, ReleaseLoader> loaders = new HashMap<>();
     private final Map<Defaults, String> firstSchemas = new EnumMap<>(Defaults.class);
     private final Path root = Scratch.untilExit("casty-releases");
 
-    synchronized ReleaseLoader get(Release release, Defaults defaults) {
-        var key = new Key(release, defaults);
+    synchronized ReleaseLoader get(Release release, Defaults defaults, Style style) {
+        var key = new Key(release, defaults, style);
         try {
             if (!loaders.containsKey(key)) {
-                loaders.put(key, load(release, defaults));
+                loaders.put(key, load(release, defaults, style));
             }
             return loaders.get(key);
         } catch (IOException e) {
@@ -34,20 +34,21 @@ final class Loaders {
         }
     }
 
-    private ReleaseLoader load(Release release, Defaults defaults) throws IOException {
-        boolean isPrecompiled = release == Release.FIRST && defaults == Defaults.NEWEST;
-        var classes = isPrecompiled ? Files.createTempDirectory(root, "first") : compile(release, defaults);
+    private ReleaseLoader load(Release release, Defaults defaults, Style style) throws IOException {
+        boolean isPrecompiled = release == Release.FIRST && defaults == Defaults.NEWEST && style == Style.ORIGINAL;
+        var classes = isPrecompiled ? Files.createTempDirectory(root, "first") : compile(release, defaults, style);
         copyListings(isPrecompiled, Files.createDirectories(classes.resolve(ACTOR_LISTINGS)));
         return new ReleaseLoader(!isPrecompiled, classes);
     }
 
     /** The schema check would demand a stable name for each message of the one-way release. */
-    private Path compile(Release release, Defaults defaults) throws IOException {
+    private Path compile(Release release, Defaults defaults, Style style) throws IOException {
         var project = new Project(root, defaults);
         var sources = new Sources();
         if (release != Release.FIRST) {
             new Changes(sources).apply(release);
         }
+        style.apply(sources);
         if (release == Release.COMPATIBLE || release == Release.MIGRATING) {
             Files.writeString(project.schema(), firstSchema(defaults));
         }

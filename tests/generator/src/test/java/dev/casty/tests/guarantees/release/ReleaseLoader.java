@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The class loader of a release. A node runs the release of the thread that starts it.
  *
- * <p>The first release with the newest defaults consists of the classes that were compiled with the tests. The others
+ * <p>The original first release with the newest defaults consists of the classes that were compiled with the tests. The others
  * are compiled on first use, once for each JVM.
  */
 public final class ReleaseLoader extends ApplicationLoader {
@@ -34,8 +34,8 @@ public final class ReleaseLoader extends ApplicationLoader {
         this.hasOwnActors = hasOwnActors;
     }
 
-    public static ReleaseLoader of(Release release, Defaults defaults) {
-        return LOADERS.get(release, defaults);
+    public static ReleaseLoader of(Release release, Defaults defaults, Style style) {
+        return LOADERS.get(release, defaults, style);
     }
 
     static Path testClasses() {
