@@ -42,9 +42,13 @@ record HiddenCode(Compilation compilation, TypeElement saga) {
                     || TypeHierarchy.of(type).contains(KnownTypes.GENERATED_REF);
         }
         return !seen.add(type)
-                || (Operations.actorOf(type).isPresent() || hasEmptyBody(type))
-                        && inheritsNoMethods(type)
-                        && type.getRecordComponents().stream().allMatch(each -> isPlain(each.asType(), seen));
+                || (hasNoCodeOfItsOwn(type)
+                        && type.getRecordComponents().stream().allMatch(each -> isPlain(each.asType(), seen)));
+    }
+
+    /** The record of an operation is generated, so none of its methods comes from the user. */
+    private boolean hasNoCodeOfItsOwn(TypeElement record) {
+        return Operations.actorOf(record).isPresent() || (hasEmptyBody(record) && inheritsNoMethods(record));
     }
 
     /** Only the source distinguishes an explicit accessor or constructor from an implicit one. */

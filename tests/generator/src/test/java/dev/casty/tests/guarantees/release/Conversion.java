@@ -12,11 +12,8 @@ import java.util.stream.Collectors;
  * the former handler, so both styles have the same logic.
  */
 final class Conversion {
-    /**
-     * The exporters handle only events, and sagas have no operations. The ledger keeps its records, because a saga's step
-     * that creates the record of an operation takes one more commit.
-     */
-    private static final List<String> ACTORS = List.of("Worker", "Gateway", "Account", "BankAccount", "Name");
+    /** The exporters handle only events, and sagas have no operations. */
+    private static final List<String> ACTORS = List.of("Worker", "Gateway", "Account", "Ledger", "BankAccount", "Name");
 
     private static final List<String> CALLERS =
             List.of("Interpreter", "TypedClient", "TypedShop", "TypedBank", "BankAccount", "Payment");
