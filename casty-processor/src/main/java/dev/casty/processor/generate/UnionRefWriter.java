@@ -24,6 +24,7 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -232,8 +233,10 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
                 .filter(each -> isAccessible(each.name(), each.visibility()) && seen.add(each.name()));
     }
 
+    /** Sorts by name, because Eclipse doesn't keep the source order of a member that it reads from a class file. */
     private Stream<Message> messages(ActorModel actor, Set<ClassName> seen) {
         return actor.protocol().messages().stream()
+                .sorted(Comparator.comparing(Message::name))
                 .filter(each -> isAccessible(each.name(), each.visibility()) && seen.add(each.name()));
     }
 
