@@ -19,6 +19,10 @@ final class FailureTexts {
 
     private FailureTexts() {}
 
+    static boolean occurIn(String bytes) {
+        return HEADER.matcher(bytes).find();
+    }
+
     static String mask(String text) {
         return MESSAGE.matcher(text).replaceAll("a message");
     }

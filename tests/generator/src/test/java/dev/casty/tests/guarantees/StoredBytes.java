@@ -1,5 +1,7 @@
 package dev.casty.tests.guarantees;
 
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -26,7 +28,10 @@ final class StoredBytes implements JournalObserver {
     @Override
     public void committed(Commit commit) {
         for (var each : commit.entries()) {
-            add(each.key(), each.sequence(), each.kind(), text(each.content().finish()));
+            add(
+                    each.key(),
+                    each.sequence(),
+                    new Entry(each.kind(), each.content().finish()));
             each.content().attachments().events().forEach(this::add);
         }
     }
@@ -38,7 +43,7 @@ final class StoredBytes implements JournalObserver {
             var requests = ReadModels.of(open).requestStore();
             for (var key : new TreeSet<>(open.keys())) {
                 var stored = open.read(key);
-                stored.entries().forEach(each -> add(key, stored.sequence(), each.kind(), text(each.payload())));
+                stored.entries().forEach(each -> add(key, stored.sequence(), each));
                 if (log != null) {
                     log.history(LogRecord.emitterOf(key), 0, false, Integer.MAX_VALUE)
                             .forEach(this::add);
@@ -49,6 +54,17 @@ final class StoredBytes implements JournalObserver {
                             .forEach(this::add);
                 }
             }
+        }
+    }
+
+    /** A replica stores the length of each entry, which depends on the failure texts in it, so those are unwrapped. */
+    private void add(String key, long sequence, Entry entry) {
+        var payload = text(entry.payload());
+        if (key.startsWith(OfflineReplica.PREFIX) && FailureTexts.occurIn(payload)) {
+            var replica = OfflineReplica.read(List.of(entry));
+            replica.entries().forEach(each -> add(key, replica.head(), each.kind(), text(each.payload())));
+        } else {
+            add(key, sequence, entry.kind(), payload);
         }
     }
 
