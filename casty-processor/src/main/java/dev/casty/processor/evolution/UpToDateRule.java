@@ -97,7 +97,8 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
         return violation
                 .help(help)
                 .help((help.isEmpty() ? "" : "then ") + "compile once with -Acasty.schema.update=true, and commit "
-                        + evolution.file());
+                        + evolution.file())
+                .help("(with the pom.xml of an archetype: mvn clean compile -Dcasty.schema.update=true)");
     }
 
     private Origin origin(String subject, Fact first) {
