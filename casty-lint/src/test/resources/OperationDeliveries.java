@@ -154,6 +154,7 @@ final class Customer {
         ctx.deliverTo(shop).send(new MerchantOp.Subscribe("news", System.out::println)); // CASTY-0620
         ctx.call(shop, new MerchantOp.Subscribe("news", System.out::println)); // CASTY-0620
         ctx.deliverTo(shop).print(System.out::println);
+        ctx.deliverTo(shop).send(new MerchantOp.Print(System.out::println));
         shop.subscribe("news", System.out::println);
         shop.send().subscribe("news", System.out::println);
     }

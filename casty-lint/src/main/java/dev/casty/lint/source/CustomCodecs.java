@@ -18,6 +18,7 @@ public final class CustomCodecs {
                         .anyMatch(CustomCodecs::isAnnotated)
                 || (element.getKind() == ElementKind.RECORD
                         && (element.getEnclosedElements().stream().anyMatch(CustomCodecs::isAnnotated)
+                                || Operation.declaredParametersOf(element).anyMatch(CustomCodecs::isAnnotated)
                                 || hasAnnotatedInterface((TypeElement) element)));
     }
 

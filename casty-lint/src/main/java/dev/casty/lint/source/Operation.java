@@ -2,9 +2,11 @@ package dev.casty.lint.source;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
@@ -36,11 +38,35 @@ public record Operation(ExecutableElement method, TypeElement message) {
                 .findFirst();
     }
 
+    /** Returns the actor's parameters for the record of an operation, which doesn't repeat their annotations. */
+    static Stream<VariableElement> declaredParametersOf(Element message) {
+        if (!isMessage(message) || !(message.getEnclosingElement() instanceof TypeElement sealedInterface)) {
+            return Stream.empty();
+        }
+        return actorOf(sealedInterface)
+                .flatMap(Operation::methodsIn)
+                .filter(each -> each.getSimpleName()
+                        .toString()
+                        .equalsIgnoreCase(message.getSimpleName().toString()))
+                .flatMap(each -> each.getParameters().stream());
+    }
+
+    private static Stream<Element> actorOf(TypeElement sealedInterface) {
+        return sealedInterface.getInterfaces().stream()
+                .flatMap(each -> ((DeclaredType) each).getTypeArguments().stream())
+                .map(actor -> ((DeclaredType) actor).asElement());
+    }
+
+    /** Includes the methods of nested classes, which may be behaviors. */
+    private static Stream<ExecutableElement> methodsIn(Element type) {
+        return type.getEnclosedElements().stream()
+                .flatMap(each -> each instanceof ExecutableElement method ? Stream.of(method) : methodsIn(each));
+    }
+
     /** Returns the name for a diagnostic, such as {@code Cart.add}. */
     public String label() {
-        return sealedInterface().getInterfaces().stream()
-                .flatMap(each -> ((DeclaredType) each).getTypeArguments().stream())
-                .map(actor -> ((DeclaredType) actor).asElement().getSimpleName() + "." + method.getSimpleName())
+        return actorOf(sealedInterface())
+                .map(actor -> actor.getSimpleName() + "." + method.getSimpleName())
                 .findFirst()
                 .orElseThrow();
     }
