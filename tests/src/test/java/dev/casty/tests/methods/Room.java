@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** A chat room, which notices a member that has stopped. */
 @Actor(methods = true)
-@Keyed("room")
+@Keyed("method-room")
 final class Room {
     private final Map<String, MemberRef> members = new LinkedHashMap<>();
     private final List<String> history = new ArrayList<>();
