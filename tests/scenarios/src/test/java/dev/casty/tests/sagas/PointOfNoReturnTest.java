@@ -107,6 +107,23 @@ class PointOfNoReturnTest {
     }
 
     @Test
+    void aFailingUndoMethodCanBeSkippedWhileTheSagaIsEvicted() {
+        Sales.simulate(sales -> {
+            sales.sim().memoryBudget(1).provide(StepInterceptor.class, (id, isUndo) -> {
+                if (isUndo) {
+                    throw new IllegalStateException("the service is down");
+                }
+            });
+            sales.place(Option.APPROVED);
+            sales.sale().send(new Cancel("not approved"));
+            sales.sim().slowDisk(Duration.ofMillis(2), Duration.ofMillis(2));
+            sales.sim().advance(Duration.ofMinutes(10));
+
+            assertThat(sales.sale().ask(Resolve.skip("debit")).phase()).isEqualTo(Phase.UNDONE);
+        });
+    }
+
+    @Test
     void anOlderReleaseRefusesASagaOnlyWhileItWaits() {
         for (boolean isResolved : new boolean[] {false, true}) {
             Sales.simulate(sales -> {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +103,11 @@ public final class FailureTracker {
 
     public synchronized boolean hasFailing() {
         return !failing.isEmpty();
+    }
+
+    /** Like {@link #hasFailing()}, but also counts a previous activation's failure whose effect is still pending. */
+    public synchronized boolean hasFailing(Predicate<String> isPending) {
+        return hasFailing() || inherited.keySet().stream().anyMatch(isPending);
     }
 
     public synchronized int failingCount() {

@@ -211,12 +211,18 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     private Optional<String> obstacleTo(Resolve decision) {
         boolean skipsUndo =
                 decision.action() == Resolve.Action.SKIP && driver.state().isAttempting(decision.step(), true);
-        if (skipsUndo && !session.activation.failures.hasFailing()) {
+        if (skipsUndo && !hasFailingEffect()) {
             // The decision was probably made about the step, before another one began to undo it.
             return Optional.of("is undoing the step " + decision.step() + ", and that hasn't failed");
         }
         return driver.machine()
                 .whyNotResolvable(decision, !session.notes.refusedCalls().isEmpty());
+    }
+
+    /** The decision may have reactivated the saga, which then handles it before it has resumed its deliveries. */
+    private boolean hasFailingEffect() {
+        var activation = session.activation;
+        return activation.failures.hasFailing(id -> activation.parts.outbox().findPending(id) != null);
     }
 
     private @Nullable SagaStatus refuse(String problem) {
