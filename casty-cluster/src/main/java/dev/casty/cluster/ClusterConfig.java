@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -308,6 +309,16 @@ public record ClusterConfig(
     }
 
     /**
+     * Returns the failure domain of this node, such as an availability zone or a rack; empty by default. Casty spreads
+     * the replicas of each actor, and the founders that it chooses, over the zones that the nodes declare. With three
+     * zones, actors with three replicas and {@code QUORUM} stay available when one zone is lost. Nodes without a zone
+     * count as one more zone. A shared journal has no replicas, so it ignores zones.
+     */
+    public Optional<String> zone() {
+        return Optional.of(ExtraSettings.of(provisions).zone()).filter(each -> !each.isEmpty());
+    }
+
+    /**
      * Returns the overrides of {@code @Limit} numbers on this node; none by default. They should be the same on all
      * nodes.
      */
@@ -405,6 +416,7 @@ public record ClusterConfig(
         private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
         private OptionalLong memoryBudget = ExtraSettings.DEFAULTS.memoryBudget();
         private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
+        private String zone = ExtraSettings.DEFAULTS.zone();
         private final Map<String, LimitOverride> limits = new TreeMap<>();
 
         private Builder() {}
@@ -582,6 +594,22 @@ public record ClusterConfig(
             return this;
         }
 
+        /**
+         * See {@link ClusterConfig#zone}.
+         *
+         * @param changed 1 to 63 letters, digits, dots, hyphens and underscores, like the value of a Kubernetes label
+         * @throws IllegalArgumentException for any other name
+         */
+        public Builder zone(String changed) {
+            if (!Objects.requireNonNull(changed, "zone").matches("[\\w.-]{1,63}")) {
+                throw new IllegalArgumentException(
+                        "zone must have 1 to 63 letters, digits, dots, hyphens and underscores, but was \"" + changed
+                                + "\"");
+            }
+            zone = changed;
+            return this;
+        }
+
         /** See {@link ClusterConfig#authority}. */
         public Builder authority(Authority changed) {
             authority = Objects.requireNonNull(changed, "authority");
@@ -665,7 +693,13 @@ public record ClusterConfig(
                     advertisedPort,
                     leaveTimeout,
                     authority,
-                    new ExtraSettings(workers, shutdownTimeout, keyedScope, List.copyOf(limits.values()), memoryBudget)
+                    new ExtraSettings(
+                                    workers,
+                                    shutdownTimeout,
+                                    keyedScope,
+                                    List.copyOf(limits.values()),
+                                    memoryBudget,
+                                    zone)
                             .addTo(provisions));
         }
     }

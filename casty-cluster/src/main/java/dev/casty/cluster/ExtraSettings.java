@@ -19,13 +19,15 @@ record ExtraSettings(
         Duration shutdownTimeout,
         ClusterScope keyedScope,
         List<LimitOverride> limits,
-        OptionalLong memoryBudget) {
+        OptionalLong memoryBudget,
+        String zone) {
     static final ExtraSettings DEFAULTS = new ExtraSettings(
             SystemConfig.defaultWorkers(),
             SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
             ClusterScope.replicas(3),
             List.of(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            "");
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

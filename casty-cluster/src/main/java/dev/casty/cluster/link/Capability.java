@@ -47,7 +47,11 @@ public enum Capability {
     FRAGMENTS("fragments"),
 
     /** Rejects the changes of read-only messages. */
-    READ_ONLY_MESSAGES("read-only-messages");
+    READ_ONLY_MESSAGES("read-only-messages"),
+    /** Places shards by the zones and journals that the nodes have declared, with a bound on each node's load. */
+    BALANCED_PLACEMENT("balanced-placement"),
+    /** Pauses and copies its journal for a backup. */
+    BACKUP("backup");
 
     private final String wireName;
 

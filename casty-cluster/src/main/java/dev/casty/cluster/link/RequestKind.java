@@ -9,7 +9,8 @@ public enum RequestKind {
     ADMIN(3, Capability.ADMIN),
     OTHER_SCOPE(4, Capability.SCOPE_QUERIES),
     TRANSACTION(5, Capability.TRANSACTIONS),
-    SPAWNING(6, Capability.PENDING_SPAWNS);
+    SPAWNING(6, Capability.PENDING_SPAWNS),
+    BACKUP(7, Capability.BACKUP);
 
     final int code;
     final Capability capability;

@@ -205,6 +205,7 @@ final class NodeComponents {
                 targets,
                 random,
                 settings,
+                config.zone().orElse(""),
                 this::isClosing,
                 new StartupHold(localConfig.holdsBackgroundWork()));
         sharding = mode.createStorage(shardContext).services();

@@ -61,6 +61,7 @@ final class NodeHealth {
         }
         reasons.addAll(localHealth.reasons());
         reasons.addAll(wiring.versions.warnings());
+        wiring.sharding.storage().warnings().forEach(each -> reasons.add(toReason(each)));
         reasons.addAll(missingClasses());
         handover().ifPresent(reasons::add);
         return new Health(reasons);

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * The components of a node on which its sharded actors depend.
  *
+ * @param zone the zone that the node declares, or an empty string
  * @param closing whether the node is closing
  */
 public record ShardContext(
@@ -26,6 +27,7 @@ public record ShardContext(
         NamedTargets targets,
         RandomGenerator random,
         OwnershipSettings settings,
+        String zone,
         BooleanSupplier closing,
         StartupHold hold) {
     public Peer self() {

@@ -2,6 +2,7 @@ package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.HostingStrategy;
+import dev.casty.cluster.ownership.ServiceGap;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
@@ -9,6 +10,7 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.readmodel.keys.StoredKeys;
 import dev.casty.spi.KeyType;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -83,6 +85,11 @@ public interface ShardStorage {
     /** Returns why this node must not use its journal, if that is stale or foreign. Thread-safe. */
     default Optional<String> journalProblem() {
         return Optional.empty();
+    }
+
+    /** Returns the risks of the way in which the states are stored. They leave the node ready. Thread-safe. */
+    default List<ServiceGap> warnings() {
+        return List.of();
     }
 
     /** See {@link ShardedStates#prepareScrub}. */
