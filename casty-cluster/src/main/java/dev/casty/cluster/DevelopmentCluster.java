@@ -9,6 +9,8 @@ import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.durable.spec.DependencyCheck;
+import dev.casty.runtime.durable.spec.StorageSupport;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +115,9 @@ public final class DevelopmentCluster implements AutoCloseable {
                     "a development cluster must have between 1 and " + MAX_NODES + " nodes, but the size was " + size);
         }
         var cluster = new DevelopmentCluster(size, settings, shared);
+        if (shared == null) {
+            DependencyCheck.logStorageProblems("DevelopmentCluster", StorageSupport.REPLICAS);
+        }
         try {
             for (int i = 0; i < size; i++) {
                 cluster.bind();

@@ -110,6 +110,7 @@ class MetersOfTheGuideTest {
             var listed = Files.readAllLines(PAGE).stream()
                     .filter(each -> each.startsWith("| `casty."))
                     .filter(each -> !each.startsWith("| `casty.outbox.")) // registered by the Spring starter
+                    .filter(each -> !each.startsWith("| `casty.cluster.certificate.")) // see CertificateExpiryTest
                     .collect(Collectors.toCollection(TreeSet::new));
             assertThat(String.join("\n", listed)).isEqualTo(String.join("\n", lines));
         }

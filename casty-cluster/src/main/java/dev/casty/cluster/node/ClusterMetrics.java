@@ -39,6 +39,10 @@ final class ClusterMetrics {
             "Changes to this node's replicated actors that another node has not acknowledged.");
     private static final Measure LEASE = Measure.level(
             "casty.cluster.lease", "seconds", "Time until this node's lease expires unless it is renewed.");
+    private static final Measure CERTIFICATE = Measure.level(
+            "casty.cluster.certificate.remaining",
+            "seconds",
+            "Time until the TLS certificate from this node's files expires; negative once it has.");
 
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,6 +62,10 @@ final class ClusterMetrics {
         var counters = wiring.transport.counters();
         figures.add(RECEIVED.of(counters.bytesIn.get()));
         figures.add(SENT.of(counters.bytesOut.get()));
+        wiring.transport.certificates().stream()
+                .mapToLong(each -> each.to().toEpochMilli() - wiring.local.wallMillis())
+                .min()
+                .ifPresent(millis -> figures.add(CERTIFICATE.of(Math.floorDiv(millis, 1000))));
         var owners = wiring.sharding.owners();
         if (owners != null) {
             if (wiring.mode.hasFounders()) {

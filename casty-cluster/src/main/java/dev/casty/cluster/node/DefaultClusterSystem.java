@@ -64,6 +64,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     private final DefaultFounders defaultFounders;
     private final ScopeValidator scopes;
     private final ClusterKeyedActors keyed;
+    private final KeyedScopeCheck keyedScope;
     private final FutureTask<Boolean> shutdown = new FutureTask<>(this::leave, true);
     /** Whether {@link #closeSafely} has completed the handover. */
     private volatile boolean hasLeft;
@@ -114,10 +115,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             }
             throw e;
         }
-        health = new NodeHealth(node, DefaultFounders.of(config));
         defaultFounders = new DefaultFounders(config, node, platform.callbacks());
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
         keyed = new ClusterKeyedActors(wiring, scopes, config.keyedScope(), platform);
+        keyedScope = new KeyedScopeCheck(wiring, config.keyedScope(), scopes.effective(config.keyedScope()), types);
+        health = new NodeHealth(node, DefaultFounders.of(config), keyedScope::reasons);
     }
 
     /** Starts a node with the real network, threads and clock. */
@@ -129,8 +131,10 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         CastyVersion.log();
         var types = WireTypes.load();
         DependencyCheck.check(bind.toString(), config.provisions());
-        if (config.journal() != null && !(config.journal() instanceof SharedJournal)) {
-            DependencyCheck.checkStorage(bind.toString(), config.provisions(), new StorageSupport(false, false));
+        if (config.journal() == null) {
+            DependencyCheck.logStorageProblems(bind.toString(), StorageSupport.REPLICAS);
+        } else if (!(config.journal() instanceof SharedJournal)) {
+            DependencyCheck.checkStorage(bind.toString(), config.provisions(), StorageSupport.REPLICAS);
         }
         var transport = NettyTransport.bind(settings);
         var platform = Platform.production(transport.address().toString(), config.workers());
@@ -155,6 +159,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     private void join(NodeSecurity security) {
         wiring.match.setJoining(true);
         try {
+            keyedScope.start();
             startAndJoin(security);
         } catch (RuntimeException | Error e) {
             node.kill();
@@ -162,6 +167,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         }
         requireCompatiblePeers();
         wiring.match.setJoining(false);
+        keyedScope.awaitResult();
         health.onJoined();
     }
 
@@ -288,7 +294,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             return node.local().actor(name, spec);
         }
         node.local().checkName(name);
-        return wiring.targets.actor(name, scopes.validate(name, scoped));
+        var validated = scopes.validate(name, scoped);
+        keyedScope.onSpawn(validated);
+        return wiring.targets.actor(name, validated);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,15 @@ final class NodeHealth {
     private final ClusterNode node;
     private final NodeComponents wiring;
     private final List<String> configuredFounders;
+    private final Supplier<List<Reason>> keyedScope;
     private final Instant startTime;
     private final long startNanos;
     private volatile boolean joined;
     private volatile @Nullable Instant leavingSince;
 
-    NodeHealth(ClusterNode node, List<NodeAddress> founders) {
+    NodeHealth(ClusterNode node, List<NodeAddress> founders, Supplier<List<Reason>> keyedScope) {
         this.node = node;
+        this.keyedScope = keyedScope;
         wiring = node.wiring();
         configuredFounders = founders.stream().map(NodeAddress::toString).toList();
         startTime = wallTime();
@@ -59,10 +62,12 @@ final class NodeHealth {
                 reasons.addAll(serviceGaps());
             }
         }
+        reasons.addAll(keyedScope.get());
         reasons.addAll(localHealth.reasons());
         reasons.addAll(wiring.versions.warnings());
         wiring.sharding.storage().warnings().forEach(each -> reasons.add(toReason(each)));
         reasons.addAll(missingClasses());
+        reasons.addAll(expiringCertificates());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
     }
@@ -91,6 +96,14 @@ final class NodeHealth {
             }
         }
         return reasons;
+    }
+
+    /** An expired certificate leaves the node ready, because its open connections keep working. */
+    private List<Reason> expiringCertificates() {
+        return wiring.transport.certificates().stream()
+                .flatMap(
+                        each -> each.warning(wallTime()).map(text -> Reason.warning(text, each.warningTime())).stream())
+                .toList();
     }
 
     private Optional<Reason> handover() {

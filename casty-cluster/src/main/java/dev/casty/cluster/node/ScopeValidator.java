@@ -102,6 +102,11 @@ final class ScopeValidator {
                                 + " \"node-3:7100\"), or several seeds"));
     }
 
+    /** Returns the scope in which this node stores actors that ask for a replicated one. Starts no bootstrap. */
+    ClusterScope effective(ClusterScope scope) {
+        return isDevelopment && node.wiring().sharding.owners() == null ? scope.consistency(Consistency.ONE) : scope;
+    }
+
     /** Falls back to {@code ONE}, which needs no majority and so stays safe whichever nodes this one meets later. */
     private <R extends ActorRef> ActorSpec<R> withoutFounders(ActorSpec<R> spec, ClusterScope scope) {
         if (warned.compareAndSet(false, true)) {

@@ -21,6 +21,7 @@ import dev.casty.cluster.replicated.journal.ReplicatedJournal;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
 import dev.casty.cluster.replicated.journal.StorageId;
 import dev.casty.cluster.replicated.keys.KeyQueries;
+import dev.casty.cluster.replicated.keys.KeyedStateCensus;
 import dev.casty.cluster.replicated.keys.ReplicatedKeys;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
@@ -255,6 +256,18 @@ public final class ReplicatedStorage implements ShardStorage {
     public Stream<Shard> storedShards() {
         return Stream.concat(
                 replicaStore.shards().stream().filter(each -> replicaStore.size(each) > 0), versions.shards());
+    }
+
+    /** Returns a census of the keyed states in this node's replicas. */
+    public KeyedStateCensus census() {
+        return new KeyedStateCensus(
+                this::storedShards,
+                (shard, first) -> shard.consistency() == Consistency.ONE
+                        ? versions.keysFrom(shard, first)
+                        : replicaStore.keysFrom(shard, first),
+                services.actors().journal(),
+                context.factory(),
+                context.loop());
     }
 
     @Override

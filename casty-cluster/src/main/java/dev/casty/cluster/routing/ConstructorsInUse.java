@@ -34,6 +34,11 @@ public final class ConstructorsInUse {
         }
     }
 
+    /** Replaces the one value of a pseudo class. */
+    void set(String pseudoClass, String value) {
+        signatures.put(pseudoClass, Set.of(value));
+    }
+
     /** Returns the signatures by the stable name of their class. */
     public Map<String, Set<String>> all() {
         return signatures;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,9 @@ public final class ProgramCompatibility {
 
     private static final int PART_LENGTH = 60_000;
 
+    /** Announced in the same way, with one signature that describes the node's {@code keyedScope}. */
+    private static final String KEYED_SCOPE = "@keyedScope";
+
     private final TypeIndex types;
     private final List<String> classes;
 
@@ -48,6 +52,7 @@ public final class ProgramCompatibility {
     private volatile @Nullable String incompatibility;
     private volatile boolean acceptsAnyApplication;
     private volatile boolean isJoining;
+    private volatile BiConsumer<Peer, String> keyedScopeListener = (peer, text) -> {};
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
@@ -100,6 +105,16 @@ public final class ProgramCompatibility {
         own.write(out, pseudoClasses);
     }
 
+    /** Sets the description of this node's {@code keyedScope} for all further announcements. */
+    public void setKeyedScope(String text) {
+        own.set(KEYED_SCOPE, text);
+    }
+
+    /** Sets the callback for each such description from a peer. It runs on the event loop. */
+    public void whenKeyedScopeIsAnnounced(BiConsumer<Peer, String> listener) {
+        keyedScopeListener = listener;
+    }
+
     /** Checks another node's announcement. */
     public void onAnnouncement(Peer from, ConstructorsInUse announcement) {
         announcement.all().forEach((name, signatures) -> {
@@ -109,6 +124,9 @@ public final class ProgramCompatibility {
                 return;
             } else if (name.equals(RELEASE)) {
                 recordRelease(from, signatures);
+                return;
+            } else if (name.equals(KEYED_SCOPE)) {
+                signatures.forEach(each -> keyedScopeListener.accept(from, each));
                 return;
             }
             var type = findType(name);

@@ -87,6 +87,16 @@ public record ShardedName(Consistency consistency, int replicas, String name) {
         return isShared() ? SHARED + name : prefixOf(consistency) + "-" + replicas + SEPARATOR + name;
     }
 
+    /** Returns the number of replicas and the consistency level as a program states them. */
+    public String scopeText() {
+        return "replicas(" + replicas + ").consistency(" + consistency + ")";
+    }
+
+    /** Returns the advice for a node that can't reach the keyed states of this scope. */
+    public String keyedScopeAdvice() {
+        return "Set keyedScope to " + scopeText() + " on all nodes; it must not change once there are states";
+    }
+
     /** Returns the actor's shard. A child is in the shard of its top-level ancestor. */
     public Shard shard() {
         return isSingleton()

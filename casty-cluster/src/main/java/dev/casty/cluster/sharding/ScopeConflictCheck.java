@@ -1,12 +1,10 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.AskException;
-import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.shard.ShardedName;
@@ -37,6 +35,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private final MembershipView view;
     private final Loop loop;
     private final Peer self;
+    private final ScopeRefusal refusal;
 
     /** The peers that have let a query time out. */
     private final Set<Peer> unresponsive = new HashSet<>();
@@ -50,6 +49,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
         view = context.view();
         loop = context.loop();
         self = context.self();
+        refusal = new ScopeRefusal(context.factory());
         links.requests().serve(RequestKind.OTHER_SCOPE, this::onRequest);
     }
 
@@ -64,15 +64,10 @@ public final class ScopeConflictCheck implements ScopeCheck {
             done.accept(null); // the actor is not durable
             return;
         }
-        queryAll(path, spec.type(), found -> done.accept(found == null ? null : () -> refusal(path, found)));
-    }
-
-    private static UnknownTypeException refusal(String path, Conflict found) {
-        var name = ActorPaths.withoutScope(path);
-        return new UnknownTypeException("'" + name + "' has its state in another scope, as " + found.path() + " on "
-                + found.host().address() + ", and would start with empty state as " + path
-                + ". Spawn it with its previous scope, or migrate it: read the old actor's state, have it call"
-                + " ctx.deleteState(), and send the state to the new actor");
+        queryAll(
+                path,
+                spec.type(),
+                found -> done.accept(found == null ? null : () -> refusal.of(path, found.path(), found.host())));
     }
 
     private void queryAll(String path, String type, Consumer<@Nullable Conflict> callback) {

@@ -3,6 +3,7 @@ package dev.casty.cluster.transport;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 
 /**
  * Best-effort delivery of frames between nodes.
@@ -50,6 +51,11 @@ public interface Transport extends AutoCloseable {
     /** Returns the counters, which stay at zero unless the transport counts. */
     default TransportCounters counters() {
         return new TransportCounters();
+    }
+
+    /** Returns the lifetimes of the configured certificates that this node presents. */
+    default List<CertificateLifetime> certificates() {
+        return List.of();
     }
 
     /** Closes the connection to a peer that has violated the protocol, and counts the violation. */

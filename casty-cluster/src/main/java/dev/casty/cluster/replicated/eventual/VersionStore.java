@@ -144,7 +144,7 @@ public final class VersionStore {
     }
 
     /** Returns a shard's keys in ascending order, starting at {@code first}. */
-    Stream<String> keysFrom(Shard shard, String first) {
+    public Stream<String> keysFrom(Shard shard, String first) {
         var keys = keysByShard.get(shard);
         return keys == null ? Stream.empty() : List.copyOf(keys.tailSet(first)).stream();
     }

@@ -3,6 +3,7 @@ package dev.casty.cluster.transport.netty;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.BlockingTasks;
+import dev.casty.cluster.transport.CertificateLifetime;
 import dev.casty.cluster.transport.ClusterIdentity;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
@@ -19,6 +20,7 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -242,6 +244,11 @@ public final class NettyTransport implements Transport {
     @Override
     public TransportCounters counters() {
         return counters;
+    }
+
+    @Override
+    public List<CertificateLifetime> certificates() {
+        return tls == null ? List.of() : tls.lifetimes();
     }
 
     /** Flushes what can be sent without blocking, then stops the event loop and releases the port. */

@@ -53,9 +53,13 @@ final class PrivateKeyPem {
      * @throws UnusableKeyException if the key is missing, encrypted, corrupt or in an unsupported format
      */
     static byte[] toPkcs8(byte[] pem) throws UnusableKeyException {
-        var block = BLOCK.matcher(new String(pem, StandardCharsets.ISO_8859_1));
+        var text = new String(pem, StandardCharsets.ISO_8859_1);
+        var block = BLOCK.matcher(text);
         if (!block.find()) {
-            throw new UnusableKeyException("the key file contains no private key");
+            throw new UnusableKeyException(
+                    text.contains("PRIVATE KEY-")
+                            ? "the key lacks its BEGIN or END line"
+                            : "the key file contains no private key");
         }
         var kind = block.group(1);
         var content = block.group(2);

@@ -1,10 +1,13 @@
 package dev.casty.cluster.transport.tls;
 
 import dev.casty.cluster.transport.BlockingTasks;
+import dev.casty.cluster.transport.CertificateLifetime;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -34,7 +37,7 @@ public final class Tls {
      * @throws IllegalArgumentException if they are unreadable or invalid
      */
     public static Tls of(String node, int maxHandshakes, TransportSecurity.MutualTls paths) {
-        var files = new ReloadingContexts(node, paths);
+        var files = new ReloadingContexts(node, paths, InstantSource.system());
         return new Tls(node, maxHandshakes, files::current, files);
     }
 
@@ -48,6 +51,11 @@ public final class Tls {
         if (files != null) {
             files.refresh();
         }
+    }
+
+    /** Returns the lifetimes of the certificates that were loaded from files. */
+    public List<CertificateLifetime> lifetimes() {
+        return files == null ? List.of() : files.lifetimes();
     }
 
     TlsContexts contexts() {

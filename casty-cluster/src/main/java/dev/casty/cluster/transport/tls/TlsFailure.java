@@ -42,7 +42,6 @@ public final class TlsFailure {
     private static String describeCause(Throwable cause) {
         var message = String.valueOf(cause.getMessage());
         return switch (cause) {
-            case PrivateKeyPem.UnusableKeyException e -> message;
             case PinnedTrustManager.UnknownPeerException e -> message;
             case CertificateExpiredException e -> "the certificate has expired";
             case CertificateNotYetValidException e -> "the certificate is not valid yet";

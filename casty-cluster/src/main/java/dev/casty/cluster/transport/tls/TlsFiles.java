@@ -1,45 +1,21 @@
 package dev.casty.cluster.transport.tls;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 
-/** A snapshot of the contents of a node's certificate, key and CA files. */
-final class TlsFiles {
-    private final byte[] certificate;
-    private final byte[] key;
-    private final byte[] authority;
+/** A snapshot of the contents of a node's certificate, key and CA files. The key is in PKCS #8. */
+record TlsFiles(PemFile certificate, PemFile key, PemFile authority) {
 
-    private TlsFiles(byte[] certificate, byte[] key, byte[] authority) {
-        this.certificate = certificate;
-        this.key = key;
-        this.authority = authority;
-    }
-
-    static TlsFiles read(TransportSecurity.MutualTls files) throws IOException {
+    static TlsFiles read(TransportSecurity.MutualTls files) throws TlsFileException {
         return new TlsFiles(
-                Files.readAllBytes(files.certificate()),
-                PrivateKeyPem.toPkcs8(Files.readAllBytes(files.key())),
-                Files.readAllBytes(files.authority()));
+                PemFile.read(files.certificate()), toPkcs8(PemFile.read(files.key())), PemFile.read(files.authority()));
     }
 
-    InputStream certificate() {
-        return new ByteArrayInputStream(certificate);
-    }
-
-    InputStream key() {
-        return new ByteArrayInputStream(key);
-    }
-
-    InputStream authority() {
-        return new ByteArrayInputStream(authority);
-    }
-
-    boolean isSame(TlsFiles other) {
-        return Arrays.equals(certificate, other.certificate)
-                && Arrays.equals(key, other.key)
-                && Arrays.equals(authority, other.authority);
+    private static PemFile toPkcs8(PemFile key) throws TlsFileException {
+        try {
+            return new PemFile(key.path(), new String(PrivateKeyPem.toPkcs8(key.bytes()), StandardCharsets.ISO_8859_1));
+        } catch (PrivateKeyPem.UnusableKeyException e) {
+            key.requirePem("pkey");
+            throw new TlsFileException(key.path(), String.valueOf(e.getMessage()), e);
+        }
     }
 }

@@ -214,7 +214,7 @@ class TlsTest {
         assertThatThrownBy(() -> node(expired))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("casty cannot use TLS: " + expired.certificate())
-                .hasMessageEndingWith("the certificate has expired");
+                .hasMessageContaining("the certificate of CN=a node expired at");
     }
 
     @Test
@@ -224,7 +224,7 @@ class TlsTest {
 
         assertThatThrownBy(() -> node(nothing))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("NoSuchFileException: " + files.resolve("a.pem"));
+                .hasMessageContaining(files.resolve("a.pem") + ": the file does not exist");
     }
 
     @Test

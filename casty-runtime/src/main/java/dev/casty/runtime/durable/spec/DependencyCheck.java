@@ -38,6 +38,15 @@ public final class DependencyCheck {
 
     /** Like {@link #check}, for the views and event logs that the storage doesn't support. */
     public static void checkStorage(String system, Provisions provisions, StorageSupport storage) {
+        reportStorage(system, provisions.isRequired(), storage);
+    }
+
+    /** Like {@link #checkStorage}, but never throws. */
+    public static void logStorageProblems(String system, StorageSupport storage) {
+        reportStorage(system, false, storage);
+    }
+
+    private static void reportStorage(String system, boolean isRequired, StorageSupport storage) {
         var problems = TypeIndex.withDependencies().stream()
                 .flatMap(type -> storage.problem(type).stream())
                 .sorted()
@@ -47,7 +56,7 @@ public final class DependencyCheck {
         }
         var text = "The storage of the system '" + system + "' doesn't support all actor classes:\n  "
                 + String.join("\n  ", problems);
-        if (provisions.isRequired()) {
+        if (isRequired) {
             throw new IllegalStateException(text);
         }
         LoggerFactory.getLogger(DependencyCheck.class).warn("{}\nUsing these actors fails", text);

@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /** Says which of the features that an actor class can declare are supported by a system's storage. */
 public record StorageSupport(boolean hasViews, boolean hasEventLog) {
+    public static final StorageSupport REPLICAS = new StorageSupport(false, false);
+
     /** Returns why the class can't run on this storage, if it can't. */
     public Optional<String> problem(ActorType<?, ?> type) {
         if (!hasViews && type.state() != null && type.state().view() != null) {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
@@ -17,6 +19,7 @@ import dev.casty.query.Page;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.fixtures.TestSchema;
+import dev.casty.tests.patience.PatientCluster;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +162,24 @@ class ViewsTest {
                 1,
                 3,
                 sim -> assertThatThrownBy(() -> ItemRef.of(sim.node(0), "a")).hasMessageContaining("Item has a @View"));
+    }
+
+    @Test
+    void nodesWithReplicasNameAViewAtStartupAndKeepWorking() {
+        List<Runnable> starts = List.of(
+                () -> ClusterSystem.start(PatientCluster.config()
+                                .journal(new MemoryJournal())
+                                .build())
+                        .close(),
+                () -> ClusterSystem.start(PatientCluster.config().build()).close(),
+                () -> PatientCluster.start(1).close());
+
+        for (var start : starts) {
+            try (var log = new CapturedLog()) {
+                start.run();
+                assertThat(log.lines()).anyMatch(line -> line.contains("Item has a @View"));
+            }
+        }
     }
 
     /** Each page size is a statement of its own, and there are more of them than a connection caches. */
