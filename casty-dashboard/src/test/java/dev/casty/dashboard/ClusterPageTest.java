@@ -136,6 +136,43 @@ class ClusterPageTest {
     }
 
     @Test
+    void theLabelsOfAPhonesMenuDoNotTouch() {
+        PAGE.browser().setViewport(390, 740, true);
+        visit("overview");
+
+        var touching = PAGE.browser().evaluate("""
+            [...document.querySelectorAll('nav a')]
+                .map(link => (range => (range.selectNode(link.lastChild), range.getBoundingClientRect()))(new Range()))
+                .filter((label, i, all) => i > 0 && label.left - all[i - 1].right < 5).length\
+            """);
+        assertThat(PAGE.count("nav a")).isEqualTo(9);
+        assertThat(touching).isEqualTo(0L);
+    }
+
+    @Test
+    void aViewThatIsLoadingIsNotCalledLive() {
+        visit("overview");
+        PAGE.awaitText("on 3 nodes");
+        PAGE.browser().evaluate("""
+            (send => {
+                const gate = new Promise(open => window.respond = open);
+                window.fetch = (...request) => gate.then(() => send(...request));
+            })(window.fetch.bind(window)), true\
+            """);
+
+        PAGE.click("Running");
+
+        PAGE.awaitText("Loading…");
+        assertThat(liveButton()).isEqualTo("Loading…");
+        PAGE.browser().evaluate("window.respond(), true");
+        await().atMost(Duration.ofMinutes(1)).until(() -> liveButton().equals("Live"));
+    }
+
+    private static Object liveButton() {
+        return PAGE.browser().evaluate("document.querySelector('.live').textContent");
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE) // kills a node that the other tests need
     void anOpenPageReportsAKilledNodeAndTheMissingReplicas() throws IOException {
         var killed = cluster.node(2).nodeId();
@@ -149,6 +186,7 @@ class ClusterPageTest {
         assertThat(PAGE.count(".ring .part")).isEqualTo(NODES - 1);
         PAGE.screenshot("cluster");
         PAGE.click("Overview");
-        PAGE.awaitText("on 2 nodes", "missing a replica");
+        PAGE.awaitText("on 2 nodes", "missing a replica", killed + " was declared dead");
+        PAGE.screenshot("dead-node");
     }
 }

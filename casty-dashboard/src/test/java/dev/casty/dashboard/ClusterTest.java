@@ -90,6 +90,7 @@ class ClusterTest {
             cluster.kill(2);
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(get(one, "cluster")).contains(third + " has failed"));
+            assertThat(get(one, "overview")).contains("the node " + third + " was declared dead");
             assertThat(get(one, "overview?node=" + third)).contains(third + " is not currently a member");
         }
     }

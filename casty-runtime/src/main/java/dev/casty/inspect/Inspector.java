@@ -1,7 +1,9 @@
 package dev.casty.inspect;
 
 import dev.casty.telemetry.StuckEffect;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -61,6 +63,14 @@ public interface Inspector {
     /** Returns this node's view of the cluster, or an empty optional if the system is not a cluster node. */
     default CompletableFuture<Optional<ClusterReport>> cluster() {
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /**
+     * Returns the addresses of the nodes that this node has declared dead and that have not returned, with the
+     * wall-clock time of that decision. It has the latest 100, and is empty if the system is not a cluster node.
+     */
+    default Map<String, Instant> deadNodes() {
+        return Map.of();
     }
 
     /** Returns a channel for requests to the other nodes, or an empty optional if the system is not a cluster node. */

@@ -7,8 +7,11 @@ import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.ownership.LoggedChange;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,6 +37,9 @@ final class MemberEventPublisher {
     /** The most recent events, for inspection. Confined to the event loop. */
     private final Deque<LoggedChange> recent = new ArrayDeque<>();
 
+    /** The monotonic time at which each address was declared dead, oldest first. Guarded by itself. */
+    private final SequencedMap<String, Long> deaths = new LinkedHashMap<>();
+
     MemberEventPublisher(Executor callbacks, LongSupplier clock) {
         this.callbacks = callbacks;
         this.clock = clock;
@@ -42,6 +48,26 @@ final class MemberEventPublisher {
     /** Returns the most recent events, oldest first. Runs on the event loop. */
     List<LoggedChange> recent() {
         return List.copyOf(recent);
+    }
+
+    /** Returns when each address was declared dead, for the most recent ones that have had no event since. */
+    Map<String, Long> deaths() {
+        synchronized (deaths) {
+            return Map.copyOf(deaths);
+        }
+    }
+
+    private void recordDeath(MemberEvent event) {
+        var address = event.member().address().toString();
+        synchronized (deaths) {
+            deaths.remove(address);
+            if (event.kind() == MemberEvent.Kind.FAILED) {
+                deaths.put(address, clock.getAsLong());
+            }
+            if (deaths.size() > MAX_RECENT) {
+                deaths.pollFirstEntry();
+            }
+        }
     }
 
     Cancellable subscribe(Consumer<? super MemberEvent> subscriber) {
@@ -60,6 +86,7 @@ final class MemberEventPublisher {
         if (recent.size() > MAX_RECENT) {
             recent.removeFirst();
         }
+        recordDeath(event);
         if (!subscribers.isEmpty() && queue.offer(event) && undelivered.getAndIncrement() == 0) {
             callbacks.execute(this::drain);
         }

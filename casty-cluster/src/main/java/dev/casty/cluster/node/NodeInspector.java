@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@link Inspector} of a cluster node, which adds a cluster report to the inspector of its local actors. */
@@ -93,6 +94,17 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
             }
         });
         return report.copy();
+    }
+
+    /** A restarted node may have joined before its previous process was declared dead. */
+    @Override
+    public Map<String, Instant> deadNodes() {
+        var wall = Instant.ofEpochMilli(wiring.local.wallMillis());
+        long now = wiring.loop.nanoTime();
+        return events.deaths().entrySet().stream()
+                .filter(each -> wiring.view.memberWithId(each.getKey()) == null)
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, each -> wall.minusNanos(now - each.getValue())));
     }
 
     private ClusterReport report() {

@@ -8,6 +8,7 @@ import dev.casty.inspect.JournalSummary;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.SystemReport.ClassReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,9 @@ final class Findings {
 
     /** The default ask timeout. */
     private static final Duration SLOW_HANDLER_THRESHOLD = Duration.ofSeconds(5);
+
+    /** The range of the charts. A node that was replaced at another address never returns. */
+    private static final Duration DEATH_RETENTION = Duration.ofHours(1);
 
     private static final int MAILBOX_THRESHOLD = 10_000;
     private static final int REPLICA_LAG_THRESHOLD = 10_000;
@@ -96,6 +100,25 @@ final class Findings {
             var finding = add(WARNING, text, "failure", each.path());
             finding.put("last", each.time());
         });
+        return this;
+    }
+
+    /** Names the nodes that have died recently, and earlier ones while the cluster still misses them. */
+    Findings deadNodes(Map<String, Instant> deaths, ClusterReport cluster, Instant now) {
+        var absentFounders = cluster.members().stream()
+                .filter(each -> !each.alive())
+                .map(ClusterReport.Member::address)
+                .toList();
+        deaths.entrySet().stream()
+                .filter(each -> each.getValue().plus(DEATH_RETENTION).isAfter(now)
+                        || absentFounders.contains(each.getKey())
+                        || !cluster.missing().isEmpty())
+                .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
+                .limit(MAX_PER_KIND)
+                .forEach(each -> {
+                    var text = "the node " + each.getKey() + " was declared dead: it has crashed, or can't be reached";
+                    add(WARNING, text, "node", each.getKey()).put("since", each.getValue());
+                });
         return this;
     }
 

@@ -41,6 +41,7 @@ final class Overview implements AutoCloseable {
         var cluster = inspector.cluster().join();
         var runtime = Runtime.getRuntime();
         var findings = new Findings().health(system.health());
+        cluster.ifPresent(report -> findings.deadNodes(inspector.deadNodes(), report, system.time()));
         var journal = readJournal(findings);
         findings.handlers(handlers)
                 .journal(system.health().ready() ? journal : Optional.empty())

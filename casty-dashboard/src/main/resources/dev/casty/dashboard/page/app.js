@@ -32,7 +32,7 @@ const MENU = [
   ["data", "Data", "M5 6c0-3 14-3 14 0s-14 3-14 0v12c0 3 14 3 14 0V6M5 12c0 3 14 3 14 0"],
 ];
 
-const shown = { name: "", route: {}, data: null, background: {}, error: "", paused: false, lost: false };
+const shown = { name: "", route: {}, data: null, background: {}, error: "", paused: false, lost: false, loading: false };
 let round = 0;
 let timer;
 let loader;
@@ -48,6 +48,11 @@ function navigate() {
   loader?.stop();
   loader = backgroundLoader(VIEWS[name].background?.(route) ?? {}, () => shown.name && draw());
   lastMillis = 0;
+  // The previous view stays until the new one has its data.
+  shown.loading = true;
+  if (shown.name) {
+    draw();
+  }
   refresh();
 }
 
@@ -78,6 +83,7 @@ async function refresh() {
     const lost = error instanceof TypeError || error.name === "TimeoutError";
     Object.assign(shown, lost ? { lost } : { name, route, data: null, error: error.message, lost });
   }
+  shown.loading = false;
   draw();
   const millis = performance.now() - startTime;
   if (!shown.paused && !document.hidden) {
@@ -106,7 +112,7 @@ function draw() {
   const view = VIEWS[shown.name] ?? overview;
   const title = view.title(shown.route);
   document.title = `${title} · Casty`;
-  const state = shown.lost ? "lost" : shown.paused ? "off" : "";
+  const state = shown.lost ? "lost" : shown.loading ? "loading" : shown.paused ? "off" : "";
   render(
     h(
       "div",
@@ -114,7 +120,7 @@ function draw() {
       h("div", { class: "side" }, h("a", { class: "brand", href: link("overview") }, h("img", { src: "icon.svg", alt: "" }), "Casty"), h("nav", { "aria-label": "Views" }, menu().map(item)), h("div", { class: "foot" }, h("kbd", null, "?"), " for shortcuts")),
       h(
         "main",
-        null,
+        { "aria-busy": String(shown.loading) },
         h(
           "div",
           { class: "head" },
@@ -123,7 +129,7 @@ function draw() {
           h("span", { class: "grow" }),
           view.tools?.(shown.route),
           shown.data ? h("a", { class: "muted", href: `.${view.json?.(shown.route) ?? view.urls(shown.route)[0]}` }, "JSON") : null,
-          h("button", { type: "button", class: `live ${state}`, onClick: pause, title: "Pause or resume updates" }, { lost: "No connection", off: "Paused" }[state] ?? "Live"),
+          h("button", { type: "button", class: `live ${state}`, onClick: pause, title: "Pause or resume updates" }, { lost: "No connection", loading: "Loading…", off: "Paused" }[state] ?? "Live"),
         ),
         shown.error ? h("div", { class: "card" }, h("p", { class: "none" }, shown.error)) : null,
         shown.data ? h("div", { key: shown.name }, view.body(shown.data, shown.route, shown.background)) : null,

@@ -12,6 +12,7 @@ const SHOWN = 8;
 const TARGETS = {
   circle: (target, node) => link("running", { node }),
   cluster: () => link("cluster", { node: "" }),
+  node: () => link("cluster", { node: "" }),
   actor: (target, node) => link("actor", { path: target, node }),
   failure: (target, node) => link("actor", { path: target, node }),
   troubled: (target, node) => link("actors", { type: target, troubled: true, node }),
@@ -19,7 +20,7 @@ const TARGETS = {
 };
 
 const ofNode = ({ node, data }) =>
-  data.findings.map((each) => ({ ...each, isError: each.severity === "bad", text: each.text.replace(/^warning: /, ""), href: TARGETS[each.about]?.(each.target, node || undefined), nodes: [node] }));
+  data.findings.map((each) => ({ ...each, isError: each.severity === "bad", text: each.text.replace(/^warning: /, ""), href: TARGETS[each.about]?.(each.target, node || undefined), nodes: each.about === "node" ? [] : [node] }));
 
 function ofJournals(reports, findings) {
   // A node lists its journal's problem after its other health errors.
@@ -57,7 +58,8 @@ export function problems(overviews, unresponsive, { effects, nodes }) {
   // The health warning about stuck effects says less than their groups do.
   const findings = overviews.flatMap(ofNode).filter((each) => !(effects.data?.failing && each.text.startsWith("stuck deliveries")));
   const stalls = ofJournals(nodes.data?.nodes ?? [], findings);
-  const found = [...stalls, ...ofEffects(effects), ...findings, ...unresponsive.map(ofUnresponsive)];
+  const { node: deaths = [], other = [] } = Object.groupBy(findings, (each) => (each.about === "node" ? "node" : "other"));
+  const found = [...stalls, ...deaths, ...ofEffects(effects), ...other, ...unresponsive.map(ofUnresponsive)];
   const rows = [...Map.groupBy(found, (each) => each.text).values()].map((same) => same.reduce(merge)).sort((one, other) => other.isError - one.isError);
   if (!rows.length) {
     return card("Problems", effects.data ? h("div", { class: "body" }, h("span", { class: "allgood" }, "✓ No problems")) : none("Checking…"));
