@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,10 @@ public final class SharedMemoryJournal implements SharedJournal {
     private static final long GENERATION_GAP = 1_000_000;
 
     private final Map<String, Row> rows = new TreeMap<>();
+
+    /** The same rows by range and key, so that a node's requests don't scan the rows of all other nodes. */
+    private final Map<Integer, Map<String, Row>> rowsByRange = new HashMap<>();
+
     private final Map<Integer, Long> tokens = new HashMap<>();
     private final MemoryLog log = new MemoryLog();
     private final MemoryRequests requests = new MemoryRequests();
@@ -134,6 +139,8 @@ public final class SharedMemoryJournal implements SharedJournal {
     synchronized void replaceContents(SharedMemoryJournal source) {
         rows.clear();
         source.rows.forEach((key, row) -> rows.put(key, row.copy()));
+        rowsByRange.clear();
+        rows.values().forEach(this::index);
         tokens.clear();
         tokens.putAll(source.tokens);
         log.replaceContents(source.log);
@@ -165,7 +172,10 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
         for (var each : entries) {
             var entry = new Entry(each.kind(), each.content().finish());
-            rows.computeIfAbsent(each.key(), Row::new).add(each.claim(), each.sequence(), entry);
+            var row = rows.computeIfAbsent(each.key(), Row::new);
+            rowsOf(row.range).remove(row.key);
+            row.add(each.claim(), each.sequence(), entry);
+            index(row);
             log.append(each.content().attachments().events());
             requests.addAll(each.content().attachments().requests());
         }
@@ -189,17 +199,33 @@ public final class SharedMemoryJournal implements SharedJournal {
         return null;
     }
 
-    private synchronized List<String> keys(Predicate<Row> rule) {
-        return rows.values().stream()
-                .filter(each -> !each.entries.isEmpty() && rule.test(each))
+    private void index(Row row) {
+        rowsOf(row.range).put(row.key, row);
+    }
+
+    private Map<String, Row> rowsOf(int range) {
+        return rowsByRange.computeIfAbsent(range, any -> new HashMap<>());
+    }
+
+    /** Returns the rows of some ranges, in no particular order. */
+    private Stream<Row> rowsOf(Set<Integer> ranges) {
+        return ranges.stream().flatMap(each -> rowsOf(each).values().stream());
+    }
+
+    private synchronized List<String> keys(Supplier<Stream<Row>> candidates) {
+        return candidates
+                .get()
+                .filter(each -> !each.entries.isEmpty())
                 .map(each -> each.key)
+                .sorted()
                 .toList();
     }
 
-    private synchronized Due due(Predicate<Row> rule, long nowMillis, long againMillis, int max) {
-        var waiting = rows.values().stream()
-                .filter(each -> each.wakeMillis != WakeTime.NEVER && rule.test(each))
-                .sorted(Comparator.comparingLong((Row each) -> each.wakeMillis))
+    private synchronized Due due(Supplier<Stream<Row>> candidates, long nowMillis, long againMillis, int max) {
+        var waiting = candidates
+                .get()
+                .filter(each -> each.wakeMillis != WakeTime.NEVER)
+                .sorted(Comparator.comparingLong((Row each) -> each.wakeMillis).thenComparing(each -> each.key))
                 .toList();
         var due = waiting.stream()
                 .takeWhile(each -> each.wakeMillis <= nowMillis)
@@ -253,13 +279,12 @@ public final class SharedMemoryJournal implements SharedJournal {
 
         @Override
         public Set<String> keys() {
-            return Set.copyOf(SharedMemoryJournal.this.keys(any -> true));
+            return Set.copyOf(SharedMemoryJournal.this.keys(() -> rows.values().stream()));
         }
 
         @Override
         public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
-            return CompletableFuture.completedFuture(
-                    SharedMemoryJournal.this.keys(each -> ranges.contains(each.range)));
+            return CompletableFuture.completedFuture(SharedMemoryJournal.this.keys(() -> rowsOf(ranges)));
         }
 
         @Override
@@ -280,13 +305,16 @@ public final class SharedMemoryJournal implements SharedJournal {
         @Override
         public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
             return CompletableFuture.completedFuture(SharedMemoryJournal.this.due(
-                    each -> isOpenExclusively || !each.isClaimed, nowMillis, againMillis, max));
+                    () -> rows.values().stream().filter(each -> isOpenExclusively || !each.isClaimed),
+                    nowMillis,
+                    againMillis,
+                    max));
         }
 
         @Override
         public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
             return CompletableFuture.completedFuture(
-                    SharedMemoryJournal.this.due(each -> ranges.contains(each.range), nowMillis, againMillis, max));
+                    SharedMemoryJournal.this.due(() -> rowsOf(ranges), nowMillis, againMillis, max));
         }
 
         @Override

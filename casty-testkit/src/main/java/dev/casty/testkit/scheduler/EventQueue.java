@@ -4,7 +4,7 @@ import dev.casty.Cancellable;
 import dev.casty.runtime.dispatch.Task;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * that holds the scheduler's baton may use it.
  */
 final class EventQueue {
-    private final PriorityQueue<Timer> timers = new PriorityQueue<>();
+    /** Most timers are timeouts that get canceled, for which a {@code PriorityQueue} would need a linear search. */
+    private final TreeSet<Timer> timers = new TreeSet<>();
+
     private final List<Step> ready = new ArrayList<>();
     private long timerCount;
     private long lastSequence;
@@ -72,8 +74,8 @@ final class EventQueue {
 
     /** Turns the timers that are due at the given time into ready steps. */
     void releaseDueTimers(long now) {
-        for (var timer = timers.peek(); timer != null && timer.time <= now; timer = timers.peek()) {
-            timers.remove();
+        while (!timers.isEmpty() && timers.first().time <= now) {
+            var timer = timers.removeFirst();
             add(timer.process, timer.task);
             if (timer.process != null && timer.time == timer.latest) {
                 lastActivity = now;
@@ -83,8 +85,7 @@ final class EventQueue {
 
     /** Returns the time of the next timer, or {@link Long#MAX_VALUE} if there is none. */
     long nextTime() {
-        var timer = timers.peek();
-        return timer == null ? Long.MAX_VALUE : timer.time;
+        return timers.isEmpty() ? Long.MAX_VALUE : timers.first().time;
     }
 
     /** Returns when a timer of a process last fired that could not have been postponed. */
