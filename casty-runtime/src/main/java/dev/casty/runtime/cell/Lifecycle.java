@@ -170,7 +170,7 @@ final class Lifecycle {
     /** Runs an instance's last hook, whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
     static void runLastHook(Cell cell, String hook, Turn.Hook body) {
         if (cell.hasDurableState()) {
-            cell.turn().persistence().staleInstanceGuard().ignoring(() -> runAndReport(cell, hook, body));
+            cell.turn().persistence().runUnwatched(() -> runAndReport(cell, hook, body));
             UnfinishedWork.guardReplies(cell);
         } else {
             runAndReport(cell, hook, body);

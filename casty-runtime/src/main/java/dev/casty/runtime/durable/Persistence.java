@@ -101,6 +101,18 @@ public final class Persistence {
         return staleInstanceGuard;
     }
 
+    /**
+     * Runs a hook {@linkplain StaleInstanceGuard#ignoring whose changes no reply depends on}, without creating a guard.
+     * When a node leaves, a new guard in each long-lived actor would survive every young collection.
+     */
+    public void runUnwatched(Runnable hook) {
+        if (staleInstanceGuard == null) {
+            hook.run();
+        } else {
+            staleInstanceGuard.ignoring(hook);
+        }
+    }
+
     // ---- recovery
 
     /** See {@link InitialCollections#forRecovery}. */

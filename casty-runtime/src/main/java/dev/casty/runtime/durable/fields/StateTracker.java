@@ -70,7 +70,13 @@ public final class StateTracker<A> {
 
     /** Whether the journal may have edits that Preview 5 can't replay, until a snapshot replaces them. */
     public boolean hasNewEdits() {
-        return state.fields.stream().anyMatch(FieldTracker::hasNewEdits);
+        // No stream, because this runs for every actor of a leaving node.
+        for (int field = 0; field < state.fields.size(); field++) {
+            if (state.fields.get(field).hasNewEdits()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
