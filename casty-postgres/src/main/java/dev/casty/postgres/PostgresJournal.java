@@ -5,6 +5,8 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.QueryableStates;
 import dev.casty.journal.SharedJournal;
+import dev.casty.postgres.budget.ConnectionBudget;
+import dev.casty.postgres.budget.ConnectionShares;
 import dev.casty.postgres.catalog.CatalogScript;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
@@ -41,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * is first opened. Instances are immutable, so each setting returns a new journal.
  *
  * <p>An open journal keeps two connections, or three in a cluster, and opens {@linkplain #readers more} while many
- * actors are being activated.
+ * actors are being activated, and for queries, projections and backfills. {@link #maxConnections} bounds their sum.
  *
  * <p>While the database is unavailable, actors wait. After the {@link #timeout}, their changes fail with a
  * {@link dev.casty.journal.JournalUnavailableException}, and a full disk fails them with a
@@ -62,20 +64,27 @@ public final class PostgresJournal implements SharedJournal {
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
     private static final int DEFAULT_READERS = 4;
     private static final int MAX_READERS = 64;
+    private static final int MAX_CONNECTIONS = 10_000;
 
     private final Database database;
     private final Duration lease;
     private final boolean migrates;
     private final int readers;
     private final boolean handsOver;
+    private final int maxConnections;
 
-    /** Creates connectors to the database that was last opened; null until then. */
-    private volatile @Nullable Function<Purpose, Connector> connectors;
+    /** Null until the journal is opened. */
+    private volatile @Nullable Opened lastOpened;
 
     /** Null unless the journal was last opened for a handover. */
     private volatile @Nullable Tenure tenure;
 
-    private PostgresJournal(Database database, Duration lease, boolean migrates, int readers, boolean handsOver) {
+    /** The parts of an open journal that an outbox needs. */
+    private record Opened(Function<Purpose, Connector> connectors, ConnectionBudget budget) {}
+
+    private PostgresJournal(
+            Database database, Duration lease, boolean migrates, int readers, boolean handsOver, int maxConnections) {
+        this.maxConnections = maxConnections;
         this.handsOver = handsOver;
         this.database = database;
         this.lease = lease;
@@ -108,7 +117,7 @@ public final class PostgresJournal implements SharedJournal {
     public static PostgresJournal of(DataSource source) {
         Objects.requireNonNull(source, "source");
         var database = new Database(source, Tables.configured("", "casty_"), DEFAULT_TIMEOUT);
-        return new PostgresJournal(database, DEFAULT_LEASE, true, DEFAULT_READERS, false);
+        return new PostgresJournal(database, DEFAULT_LEASE, true, DEFAULT_READERS, false, ConnectionBudget.UNBOUNDED);
     }
 
     /**
@@ -146,7 +155,8 @@ public final class PostgresJournal implements SharedJournal {
      * because the connection is gone, except behind a pooler.
      */
     public PostgresJournal lease(Duration lease) {
-        return new PostgresJournal(database, requireInRange(lease, "lease"), migrates, readers, handsOver);
+        return new PostgresJournal(
+                database, requireInRange(lease, "lease"), migrates, readers, handsOver, maxConnections);
     }
 
     /**
@@ -154,7 +164,7 @@ public final class PostgresJournal implements SharedJournal {
      * they are missing or too old, and you apply {@link #script()} or the file in {@code db/casty-tables} yourself.
      */
     public PostgresJournal migrate(boolean automatically) {
-        return new PostgresJournal(database, lease, automatically, readers, handsOver);
+        return new PostgresJournal(database, lease, automatically, readers, handsOver, maxConnections);
     }
 
     /**
@@ -166,7 +176,34 @@ public final class PostgresJournal implements SharedJournal {
         if (max < 1 || max > MAX_READERS) {
             throw new IllegalArgumentException("readers must be from 1 to " + MAX_READERS + ", but was " + max);
         }
-        return new PostgresJournal(database, lease, migrates, max, handsOver);
+        return new PostgresJournal(database, lease, migrates, max, handsOver, maxConnections);
+    }
+
+    /**
+     * Sets the maximum number of connections of each system or node that opens this journal, including its
+     * {@link PostgresOutbox}. By default, only {@link #readers} and the partitions of the projections limit them.
+     *
+     * <p>Commits, the loading of states and a cluster's leases keep a connection each, so they never wait for other work.
+     * The other connections are divided among queries, projections, further readers and background work such as
+     * backfills. Work that gets no connection within the {@link #timeout} fails as it does during an outage.
+     *
+     * <p>The minimum is 3, plus one for each of these: the process is a cluster node; the program has a view or an event
+     * log; it has an event log; it has an outbox. With less, opening the journal or the outbox throws an
+     * {@link IllegalArgumentException} that names the minimum.
+     *
+     * <p>The bound doesn't include {@link #refreshStates}, table upgrades, or projections that use the application's
+     * transactions. A broken connection may briefly exist beside its replacement.
+     *
+     * @throws IllegalArgumentException unless it is from 3 to 10,000
+     */
+    public PostgresJournal maxConnections(int max) {
+        if (max < ConnectionShares.LOWEST_MINIMUM || max > MAX_CONNECTIONS) {
+            throw new IllegalArgumentException("maxConnections must be from " + ConnectionShares.LOWEST_MINIMUM + " to "
+                    + MAX_CONNECTIONS + ", but was " + max
+                    + ". Cluster nodes, views, an event log and an outbox need more than "
+                    + ConnectionShares.LOWEST_MINIMUM);
+        }
+        return new PostgresJournal(database, lease, migrates, readers, handsOver, max);
     }
 
     /**
@@ -181,7 +218,7 @@ public final class PostgresJournal implements SharedJournal {
      * alone.
      */
     public PostgresJournal handover(boolean isAllowed) {
-        return new PostgresJournal(database, lease, migrates, readers, isAllowed);
+        return new PostgresJournal(database, lease, migrates, readers, isAllowed, maxConnections);
     }
 
     private static Duration requireInRange(Duration value, String name) {
@@ -194,7 +231,7 @@ public final class PostgresJournal implements SharedJournal {
 
     private PostgresJournal with(Tables tables, Duration timeout) {
         return new PostgresJournal(
-                new Database(database.source(), tables, timeout), lease, migrates, readers, handsOver);
+                new Database(database.source(), tables, timeout), lease, migrates, readers, handsOver, maxConnections);
     }
 
     /**
@@ -310,12 +347,21 @@ public final class PostgresJournal implements SharedJournal {
      * @throws IllegalArgumentException if it was never opened
      */
     Connector connector(Purpose purpose) {
-        var opened = connectors;
+        return opened().connectors().apply(purpose);
+    }
+
+    /** Returns the quotas of the journal that was last opened, and throws like {@link #connector}. */
+    ConnectionBudget budget() {
+        return opened().budget();
+    }
+
+    private Opened opened() {
+        var opened = lastOpened;
         if (opened == null) {
             throw new IllegalArgumentException("journal must be the instance with which the system was started, but "
                     + this + " was never opened");
         }
-        return opened.apply(purpose);
+        return opened;
     }
 
     /** Whether a newer instance is in charge of the background work that belongs to no class of the application. */
@@ -326,14 +372,14 @@ public final class PostgresJournal implements SharedJournal {
 
     private OpenOptions options() {
         int version = new QueryableStates().areWanted() ? Schema.STATES : Schema.ACTORS;
-        return new OpenOptions(lease, version, migrates, readers, false, handsOver);
+        return new OpenOptions(lease, version, migrates, readers, false, handsOver, maxConnections);
     }
 
     @Override
     public OpenJournal open() {
         var log = PostgresLog.open(database, options());
         tenure = log.tenure();
-        connectors = log::connector;
+        lastOpened = new Opened(log::connector, log.budget());
         return log;
     }
 
@@ -354,7 +400,7 @@ public final class PostgresJournal implements SharedJournal {
     @Override
     public OpenSharedJournal openShared() {
         var log = SharedLog.open(database, options());
-        connectors = log::connector;
+        lastOpened = new Opened(log::connector, log.budget());
         return log;
     }
 

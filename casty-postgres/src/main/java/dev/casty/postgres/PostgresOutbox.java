@@ -4,8 +4,10 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
+import dev.casty.postgres.budget.ConnectionQuota;
 import dev.casty.postgres.catalog.CatalogScript;
 import dev.casty.postgres.database.DatabaseCheck;
+import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -40,8 +42,11 @@ public final class PostgresOutbox implements AutoCloseable {
     private final Destination destination;
     private final KeyedMessages messages;
     private final OutboxPoller poller;
+    private final ConnectionQuota.Permit permit;
 
-    private PostgresOutbox(Destination destination, KeyedMessages messages, OutboxPoller poller) {
+    private PostgresOutbox(
+            Destination destination, KeyedMessages messages, OutboxPoller poller, ConnectionQuota.Permit permit) {
+        this.permit = permit;
         this.destination = destination;
         this.messages = messages;
         this.poller = poller;
@@ -51,7 +56,8 @@ public final class PostgresOutbox implements AutoCloseable {
      * Creates the table if it is missing, and starts relaying its messages. Blocks while it connects.
      *
      * @param journal the instance with which the system was started
-     * @throws IllegalArgumentException if no system has been started with this journal
+     * @throws IllegalArgumentException if no system has been started with this journal, or if its
+     *     {@link PostgresJournal#maxConnections} leaves no connection for an outbox
      * @throws JournalException if the database is unavailable, if its user may not read and delete rows, or if the
      *     table is missing and {@linkplain PostgresJournal#migrate must not be created}
      */
@@ -67,30 +73,46 @@ public final class PostgresOutbox implements AutoCloseable {
     }
 
     private static PostgresOutbox open(PostgresJournal journal, ActorSystem system, Purpose purpose) {
-        var messages = new KeyedMessages(system);
-        var sequence = new OutboxSequence();
-        var connector =
-                Objects.requireNonNull(journal, "journal").connector(purpose).andThen(sequence::reconcile);
-        var database = new DatabaseCheck(connector);
+        var budget = Objects.requireNonNull(journal, "journal").budget();
         try {
-            var connection = connector.connect(first -> {
-                new Migrator(first).requireOutbox(journal.migrates());
-                ReceiverIndex.createIfMissing(first, journal.migrates());
-                database.identify(first);
-            });
-            var poller = new OutboxPoller(
-                    system,
-                    journal.connector(OutboxPoller.PURPOSE).andThen(sequence::reconcile),
-                    connection,
-                    sequence,
-                    journal.database().timeout(),
-                    journal::isSuperseded);
-            var destination =
-                    new Destination(connection.tables(), connector, database, sequence, poller::expectMessage);
-            return new PostgresOutbox(destination, messages, poller);
+            var permit = budget.reserveForOutbox();
+            try {
+                return connect(journal, system, purpose, budget.queries(), permit);
+            } catch (SQLException | RuntimeException | Error e) {
+                permit.release();
+                throw e;
+            }
         } catch (SQLException e) {
             throw new JournalException("the outbox of " + journal + " can't be opened: " + SqlErrorKind.describe(e), e);
         }
+    }
+
+    private static PostgresOutbox connect(
+            PostgresJournal journal,
+            ActorSystem system,
+            Purpose purpose,
+            ConnectionQuota forChecks,
+            ConnectionQuota.Permit permit)
+            throws SQLException {
+        var messages = new KeyedMessages(system);
+        var sequence = new OutboxSequence();
+        var connector = journal.connector(purpose).andThen(sequence::reconcile);
+        var checks = DatabaseConnection.within(forChecks, connector::connect);
+        var database = new DatabaseCheck(checks);
+        var connection = connector.connect(first -> {
+            new Migrator(first).requireOutbox(journal.migrates());
+            ReceiverIndex.createIfMissing(first, journal.migrates());
+            database.identify(first);
+        });
+        var poller = new OutboxPoller(
+                system,
+                journal.connector(OutboxPoller.PURPOSE).andThen(sequence::reconcile),
+                connection,
+                sequence,
+                journal.database().timeout(),
+                journal::isSuperseded);
+        var destination = new Destination(connection.tables(), checks, database, sequence, poller::expectMessage);
+        return new PostgresOutbox(destination, messages, poller, permit);
     }
 
     /** Returns the idempotent DDL of the outbox table, for the journal's schema and prefix. */
@@ -168,5 +190,6 @@ public final class PostgresOutbox implements AutoCloseable {
     @Override
     public void close() {
         poller.close();
+        permit.release();
     }
 }

@@ -2,6 +2,7 @@ package dev.casty.postgres.database;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.postgres.budget.ConnectionQuota;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -17,6 +18,7 @@ public final class ConnectionPool implements AutoCloseable {
 
     private final DatabaseConnection.Work<DatabaseConnection> connector;
     private final Semaphore permits;
+    private final ConnectionQuota quota;
     private final Duration timeout;
 
     private final IdleConnections<DatabaseConnection> idle =
@@ -27,10 +29,13 @@ public final class ConnectionPool implements AutoCloseable {
         T run(DatabaseConnection connection) throws SQLException;
     }
 
-    public ConnectionPool(DatabaseConnection.Work<DatabaseConnection> connector, int size, Duration timeout) {
+    public ConnectionPool(
+            DatabaseConnection.Work<DatabaseConnection> connector, int size, ConnectionQuota quota, Duration timeout) {
+        this.quota = quota;
         this.connector = connector;
         this.timeout = timeout;
         permits = new Semaphore(size, true);
+        quota.onShortage(idle::clear);
     }
 
     /**
@@ -43,7 +48,7 @@ public final class ConnectionPool implements AutoCloseable {
         try {
             acquire();
             try {
-                return attempt(work, idle.take());
+                return attemptWithinQuota(work);
             } finally {
                 permits.release();
             }
@@ -64,6 +69,15 @@ public final class ConnectionPool implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted while waiting for a connection", "08001", e);
+        }
+    }
+
+    private <T> T attemptWithinQuota(Use<T> work) throws SQLException {
+        var permit = quota.acquireForPool();
+        try {
+            return attempt(work, idle.take());
+        } finally {
+            permit.release();
         }
     }
 

@@ -24,7 +24,7 @@ public final class DatabaseCheck {
     private static final String SYSTEM_ID = "SELECT system_identifier FROM pg_control_system()";
     private static final long UNKNOWN_SYSTEM = 0;
 
-    private final Connector journal;
+    private final DatabaseConnection.Work<DatabaseConnection> journal;
     private volatile Identity accepted = new Identity("", "", UNKNOWN_SYSTEM);
 
     private record Identity(String server, String database, long systemId) {
@@ -45,7 +45,8 @@ public final class DatabaseCheck {
         <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException;
     }
 
-    public DatabaseCheck(Connector journal) {
+    /** {@code journal} opens a new connection of the journal. */
+    public DatabaseCheck(DatabaseConnection.Work<DatabaseConnection> journal) {
         this.journal = journal;
     }
 
@@ -68,7 +69,7 @@ public final class DatabaseCheck {
     public String require(Connection connection, Supplier<String> rule) throws SQLException {
         var actual = identityOf(new PlainJdbc(connection)::queryUnprepared);
         if (!actual.matches(accepted) && actual.database().equals(accepted.database())) {
-            try (var own = journal.connect()) {
+            try (var own = journal.run()) {
                 identify(own);
             }
         }

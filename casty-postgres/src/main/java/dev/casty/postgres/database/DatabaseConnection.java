@@ -1,5 +1,6 @@
 package dev.casty.postgres.database;
 
+import dev.casty.postgres.budget.ConnectionQuota;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,6 +51,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
     private BooleanSupplier isCurrent = () -> true;
     private boolean isInTransaction;
     private boolean isDiscarded;
+    private volatile ConnectionQuota.Permit permit = () -> {};
 
     /** Converts the current row of a result. */
     public interface RowMapper<T> {
@@ -81,6 +83,21 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
             result.discard();
             throw e;
         }
+    }
+
+    /** Returns an opener that waits for a permit, which its connection holds until it is closed or abandoned. */
+    public static Work<DatabaseConnection> within(ConnectionQuota quota, Work<DatabaseConnection> opener) {
+        return () -> {
+            var acquired = quota.acquire();
+            try {
+                var opened = opener.run();
+                opened.permit = acquired;
+                return opened;
+            } catch (SQLException | RuntimeException | Error e) {
+                acquired.release();
+                throw e;
+            }
+        };
     }
 
     /** Also decides whether named statements are safe. */
@@ -458,6 +475,8 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
             sender.close();
         } catch (SQLException e) {
             abandon();
+        } finally {
+            permit.release();
         }
     }
 
@@ -465,6 +484,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
     public void abandon() {
         onAbandon.accept(backend);
         discard();
+        permit.release();
     }
 
     /** On another thread, because aborting a TLS connection blocks for as long as a write does. */

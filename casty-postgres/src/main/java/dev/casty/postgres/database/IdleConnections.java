@@ -44,6 +44,13 @@ public final class IdleConnections<T> implements AutoCloseable {
         closeExpired();
     }
 
+    /** Closes the connections that are idle now. */
+    public void clear() {
+        for (var each = idle.pollLast(); each != null; each = idle.pollLast()) {
+            closer.accept(each.connection());
+        }
+    }
+
     boolean isClosed() {
         return isClosed;
     }

@@ -100,6 +100,11 @@ public enum SqlErrorKind {
         return "55P03".equals(error.getSQLState()) || "40P01".equals(error.getSQLState());
     }
 
+    /** Returns whether a table is locked, missing or forbidden, so that the connection still works for other tables. */
+    public static boolean concernsOnlyItsTables(SQLException error) {
+        return isLockConflict(error) || String.valueOf(error.getSQLState()).startsWith("42");
+    }
+
     /** Returns the first line of the message without its period. The other lines may quote an actor's state. */
     public static String describe(SQLException error) {
         return String.valueOf(error.getMessage()).lines().findFirst().orElse("").replaceFirst("\\.$", "");

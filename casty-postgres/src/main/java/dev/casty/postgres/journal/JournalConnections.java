@@ -2,6 +2,8 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableStates;
+import dev.casty.postgres.budget.ConnectionBudget;
+import dev.casty.postgres.budget.ConnectionShares;
 import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
@@ -24,6 +26,7 @@ import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.readmodel.LogReconciliation;
 import dev.casty.postgres.readmodel.LoggedClasses;
 import dev.casty.postgres.readmodel.PostgresReadModels;
+import dev.casty.postgres.readmodel.StateUpkeep;
 import dev.casty.postgres.readmodel.ViewRegistry;
 import dev.casty.runtime.durable.spec.Release;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -52,6 +55,7 @@ final class JournalConnections implements AutoCloseable {
     private final boolean isShared;
     private final List<String> classes;
     private final ReadModelTables readModels;
+    private final ConnectionBudget budget;
     private final UUID holder = WriterLease.newHolder();
     private final ViewRegistry registry;
     private final LoggedClasses loggedClasses;
@@ -72,10 +76,16 @@ final class JournalConnections implements AutoCloseable {
         var types = options.isTool() ? null : TypeIndex.load();
         classes = types == null ? List.of() : Release.of(types).lines();
         readModels = new ReadModelTables(types == null ? List.of() : types.all().values(), database.tables());
+        var needs = new ConnectionShares.Needs(
+                isShared, !views().isEmpty(), !readModels.emitters().isEmpty());
+        budget = new ConnectionBudget(options.maxConnections(), needs, options.readers(), database.timeout());
         handover = options.handsOver() && !isShared ? new Handover(holder, options.lease(), options.heartbeat()) : null;
         registry = new ViewRegistry(holder, mayHavePeers(), options.lease());
         loggedClasses = new LoggedClasses(readModels);
-        catalog = new Catalog(readModels, options.migrates(), () -> connect(acquired.join()));
+        catalog = new Catalog(
+                readModels,
+                options.migrates(),
+                DatabaseConnection.within(budget.upkeep(), () -> connect(acquired.join())));
         connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
     }
 
@@ -93,6 +103,10 @@ final class JournalConnections implements AutoCloseable {
         return handover;
     }
 
+    ConnectionBudget budget() {
+        return budget;
+    }
+
     QueryableStates states() {
         return states;
     }
@@ -106,7 +120,7 @@ final class JournalConnections implements AutoCloseable {
     }
 
     /** Opens the views and the event log. They connect only when they are used. */
-    PostgresReadModels readModels(WriterLease lease) {
+    PostgresReadModels readModels(WriterLease lease, StateUpkeep.Readers readers) {
         return PostgresReadModels.create(
                 readModels,
                 registry,
@@ -114,7 +128,8 @@ final class JournalConnections implements AutoCloseable {
                 database,
                 () -> connect(lease),
                 derive(Purpose.onPrimary(), lease),
-                options.readers(),
+                budget,
+                readers,
                 catalog);
     }
 
@@ -218,6 +233,11 @@ final class JournalConnections implements AutoCloseable {
             }
             return connection;
         });
+    }
+
+    /** Returns the opener of the connections for backfills. */
+    DatabaseConnection.Work<DatabaseConnection> forUpkeep(WriterLease lease) {
+        return DatabaseConnection.within(budget.upkeep(), () -> connect(lease));
     }
 
     /** Returns a connector for other work on the journal's database. */

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.budget.ConnectionBudget;
 import java.time.Duration;
 
 /**
@@ -11,10 +12,22 @@ import java.time.Duration;
  * @param readers the maximum number of read connections
  * @param isTool whether this is a command-line tool rather than the application that owns the tables
  * @param handsOver whether a single process takes turns with other instances of its application
+ * @param maxConnections the bound on all connections, or {@link ConnectionBudget#UNBOUNDED}
  */
 public record OpenOptions(
-        Duration lease, int version, boolean migrates, int readers, boolean isTool, boolean handsOver) {
+        Duration lease,
+        int version,
+        boolean migrates,
+        int readers,
+        boolean isTool,
+        boolean handsOver,
+        int maxConnections) {
     private static final int HEARTBEATS_PER_LEASE = 5;
+
+    /** Creates settings without a bound on the connections. */
+    public OpenOptions(Duration lease, int version, boolean migrates, int readers, boolean isTool, boolean handsOver) {
+        this(lease, version, migrates, readers, isTool, handsOver, ConnectionBudget.UNBOUNDED);
+    }
 
     Duration heartbeat() {
         return lease.dividedBy(HEARTBEATS_PER_LEASE);

@@ -6,6 +6,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.Stored;
+import dev.casty.postgres.budget.ConnectionBudget;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
@@ -78,7 +79,8 @@ public final class PostgresLog implements CommitJournal, ReadModels {
         context = connections.context();
         var timeout = context.timeout();
         health = new WriterHealth(reader.tables().describe(), timeout);
-        readers = new ReaderPool(reader, () -> connections.connect(lease), options.readers(), timeout);
+        readers = new ReaderPool(
+                reader, () -> connections.connect(lease), connections.budget().readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
         handover = connections.handover();
         if (handover != null) {
@@ -98,16 +100,16 @@ public final class PostgresLog implements CommitJournal, ReadModels {
                 new RidingLoads(readers, timeout.dividedBy(RIDES_PER_TIMEOUT), connections.isShared()),
                 purger::written);
         requests = new PostgresRequests(reader.requestTable(), writer, purger, context);
-        readModels = connections.readModels(lease);
+        readModels = connections.readModels(lease, maintenance::await);
         if (connections.mayHavePeers()) {
-            connections.loggedClasses().poll(maintenance::await, () -> connections.connect(lease), timeout);
+            connections.loggedClasses().poll(maintenance::await, connections.forUpkeep(lease), timeout);
         }
         stateUpkeep = options.isTool() || !connections.states().areWanted()
                 ? null
                 : new StateUpkeep(
                         new ViewRegistry(lease.holder(), connections.mayHavePeers(), options.lease()),
                         maintenance::await,
-                        () -> connections.connect(lease),
+                        connections.forUpkeep(lease),
                         timeout,
                         options.migrates());
     }
@@ -122,6 +124,10 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     /** Returns a connector that accepts only this journal's database. */
     public Connector connector(Purpose purpose) {
         return connections.derive(purpose, lease);
+    }
+
+    public ConnectionBudget budget() {
+        return connections.budget();
     }
 
     @Override

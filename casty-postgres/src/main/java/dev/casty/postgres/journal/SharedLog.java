@@ -5,6 +5,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.postgres.budget.ConnectionBudget;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
@@ -50,6 +51,10 @@ public final class SharedLog extends ForwardingJournal implements SharedCommitJo
     /** See {@link PostgresLog#connector}. */
     public Connector connector(Purpose purpose) {
         return log.connector(purpose);
+    }
+
+    public ConnectionBudget budget() {
+        return log.budget();
     }
 
     @Override

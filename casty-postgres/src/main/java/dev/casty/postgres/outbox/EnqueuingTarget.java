@@ -3,8 +3,8 @@ package dev.casty.postgres.outbox;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
-import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseCheck;
+import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.runtime.actor.send.TransactionBlock;
@@ -26,7 +26,11 @@ public record EnqueuingTarget(
 
     /** The outbox table, and the checks that precede the first insert on each server. */
     public record Destination(
-            Tables tables, Connector journal, DatabaseCheck database, OutboxSequence sequence, Runnable onEnqueued) {}
+            Tables tables,
+            DatabaseConnection.Work<DatabaseConnection> journal,
+            DatabaseCheck database,
+            OutboxSequence sequence,
+            Runnable onEnqueued) {}
 
     @Override
     public void tell(Object message) {

@@ -1,7 +1,6 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.Health;
-import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.IdentitySequence;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -65,9 +64,10 @@ public final class OutboxSequence {
      * Fails unless the sequence is ahead, or can be advanced, for a transaction in the journal's database. A new connection
      * is the last resort, because the callers may be holding all connections of the pool.
      *
-     * @param journal a connector that calls {@link #reconcile}
+     * @param journal opens a connection, and calls {@link #reconcile}
      */
-    void require(Connection transaction, Tables tables, Connector journal) throws SQLException {
+    void require(Connection transaction, Tables tables, DatabaseConnection.Work<DatabaseConnection> journal)
+            throws SQLException {
         if (holds(transaction, verified)) {
             return;
         }
@@ -76,7 +76,7 @@ public final class OutboxSequence {
             accept(incarnation.get());
             return;
         }
-        journal.connect().close();
+        journal.run().close();
         if (!holds(transaction, verified)) {
             var known = problem;
             throw SqlErrorKind.otherDatabase(

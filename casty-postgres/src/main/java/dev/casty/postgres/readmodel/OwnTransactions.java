@@ -1,5 +1,6 @@
 package dev.casty.postgres.readmodel;
 
+import dev.casty.postgres.budget.ConnectionQuota;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.IdleConnections;
 import dev.casty.postgres.database.Poolers;
@@ -13,15 +14,33 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
     private static final int NETWORK_TIMEOUT_MILLIS = 600_000;
 
     private final Connector source;
-    private final IdleConnections<Connection> idle = new IdleConnections<>(OwnTransactions::release, System::nanoTime);
+    private final ConnectionQuota quota;
+    private final IdleConnections<Connection> idle;
+    private final Runnable onClose;
 
-    OwnTransactions(Connector source) {
+    OwnTransactions(Connector source, ConnectionQuota quota, IdleConnections<Connection> idle, Runnable onClose) {
         this.source = source;
+        this.quota = quota;
+        this.idle = idle;
+        this.onClose = onClose;
+    }
+
+    static IdleConnections<Connection> idleConnections() {
+        return new IdleConnections<>(OwnTransactions::release, System::nanoTime);
+    }
+
+    @Override
+    public void run(Work work) throws Exception {
+        var permit = quota.acquireForPool();
+        try {
+            commit(work);
+        } finally {
+            permit.release();
+        }
     }
 
     /** After any failure the connection is closed, because a handler may have left it in any state. */
-    @Override
-    public void run(Work work) throws Exception {
+    private void commit(Work work) throws Exception {
         var reused = idle.take();
         var connection = reused == null ? source.borrow() : reused;
         try {
@@ -73,6 +92,6 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
 
     @Override
     public void close() {
-        idle.close();
+        onClose.run();
     }
 }

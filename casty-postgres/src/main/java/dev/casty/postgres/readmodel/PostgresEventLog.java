@@ -1,7 +1,6 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.ConnectionPool;
-import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -23,7 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param migrates whether the journal may run DDL
  */
 record PostgresEventLog(
-        List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
+        List<ActorType<?, ?>> emitters,
+        ConnectionPool pool,
+        ProjectionConnections connections,
+        DatabaseCheck database,
+        boolean migrates)
         implements LogStore {
     /** Takes a condition, a direction and the leading sort keys, and the limit as its last parameter. It ends with the row that exceeds the size. */
     @SuppressWarnings("InlineFormatString") // too long to inline
@@ -161,6 +164,6 @@ record PostgresEventLog(
             return connection.tables();
         });
         return new ProjectionCursor(
-                projection, transactions == null ? new OwnTransactions(source) : transactions, pool, tables, database);
+                projection, transactions == null ? connections.open() : transactions, pool, tables, database);
     }
 }

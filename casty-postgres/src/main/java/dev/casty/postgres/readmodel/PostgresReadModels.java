@@ -1,5 +1,6 @@
 package dev.casty.postgres.readmodel;
 
+import dev.casty.postgres.budget.ConnectionBudget;
 import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.Connector;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** The views and the event log of an open journal, which share a pool of connections. Thread-safe. */
 public record PostgresReadModels(
         ConnectionPool pool,
+        ProjectionConnections projections,
         PostgresViews viewStore,
         @Nullable LogStore logStore,
-        StoredCopies storedCopies) implements ReadModels, AutoCloseable {
+        StoredCopies storedCopies)
+        implements ReadModels, AutoCloseable {
 
     /**
      * Creates the stores, without connecting.
@@ -33,20 +36,29 @@ public record PostgresReadModels(
             Database database,
             DatabaseConnection.Work<DatabaseConnection> connections,
             Connector identity,
-            int readers,
+            ConnectionBudget budget,
+            StateUpkeep.Readers readers,
             Catalog catalog) {
-        var pool = new ConnectionPool(connections, readers, database.timeout());
-        var views = new PostgresViews(tables.views(), registry, pool, connections, database.timeout(), catalog);
-        var eventLog = new PostgresEventLog(
-                tables.emitters(), pool, identity, new DatabaseCheck(identity), catalog.migrates());
+        var timeout = database.timeout();
+        var pool = new ConnectionPool(connections, budget.poolSize(), budget.queries(), timeout);
+        var checks = budget.isBounded()
+                ? new ViewChecks.OnReaders(readers)
+                : new ViewChecks.Dedicated(new ConnectionPool(connections, 1, budget.queries(), timeout));
+        var upkeep = DatabaseConnection.within(budget.upkeep(), connections);
+        var views = new PostgresViews(tables.views(), registry, pool, checks, upkeep, timeout, catalog);
+        var projections = new ProjectionConnections(identity, budget);
+        var databaseCheck = new DatabaseCheck(DatabaseConnection.within(budget.queries(), identity::connect));
+        var eventLog = new PostgresEventLog(tables.emitters(), pool, projections, databaseCheck, catalog.migrates());
         var copies = new PostgresCopies(
                 pool, eventLog, loggedClasses, List.copyOf(tables.views().values()));
-        return new PostgresReadModels(pool, views, tables.emitters().isEmpty() ? null : eventLog, copies);
+        return new PostgresReadModels(
+                pool, projections, views, tables.emitters().isEmpty() ? null : eventLog, copies);
     }
 
     @Override
     public void close() {
         viewStore.close();
+        projections.close();
         pool.close();
     }
 }

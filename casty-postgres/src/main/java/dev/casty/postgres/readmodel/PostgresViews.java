@@ -53,7 +53,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
     private final Map<KeyType<?>, TrackedView> views = new LinkedHashMap<>();
     private final String statusQuery;
     private final ConnectionPool pool;
-    private final ConnectionPool checks;
+    private final ViewChecks checks;
     private final Upkeep upkeep;
     private final Catalog catalog;
     private final Duration startupWait;
@@ -65,6 +65,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
             Map<KeyType<?>, ViewTable> tables,
             ViewRegistry registry,
             ConnectionPool pool,
+            ViewChecks checks,
             DatabaseConnection.Work<DatabaseConnection> connector,
             Duration timeout,
             Catalog catalog) {
@@ -72,8 +73,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         this.catalog = catalog;
         statusQuery = registry.statusQuery(PLANNING);
         startupWait = timeout;
-        // A check that had to wait behind queries would make the views stale.
-        checks = new ConnectionPool(connector, 1, timeout);
+        this.checks = checks;
         tables.forEach((key, table) -> views.put(key, new TrackedView(key, table, registry, catalog, checks)));
         upkeep = new Upkeep("casty-postgres-views", List.copyOf(views.values()), connector, timeout);
         if (!views.isEmpty()) {

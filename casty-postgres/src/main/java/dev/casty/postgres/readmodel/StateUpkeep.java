@@ -32,9 +32,6 @@ public final class StateUpkeep implements AutoCloseable {
     /** Unlike a view, no query waits for this backfill, so it leaves the database to the first activations. */
     private static final Duration STARTUP_DELAY = Duration.ofSeconds(3);
 
-    /** A lost check is simply repeated, so it doesn't keep a reader waiting for the disk or for a standby. */
-    private static final String WITHOUT_WAITING = ", set_config('synchronous_commit', 'off', true)";
-
     private final QueryableStates states = new QueryableStates();
     private final int classes = fingerprint();
     private final long beginsAtNanos = System.nanoTime() + STARTUP_DELAY.toNanos();
@@ -110,8 +107,7 @@ public final class StateUpkeep implements AutoCloseable {
             try {
                 return check(connection);
             } catch (SQLException e) {
-                if (!SqlErrorKind.isLockConflict(e)
-                        && !String.valueOf(e.getSQLState()).startsWith("42")) {
+                if (!SqlErrorKind.concernsOnlyItsTables(e)) {
                     throw e;
                 }
                 subject = null;
@@ -124,7 +120,7 @@ public final class StateUpkeep implements AutoCloseable {
             if (registered == null) {
                 return register(connection);
             }
-            var status = registry.check(connection, registered, WITHOUT_WAITING);
+            var status = registry.check(connection, registered, ViewRegistry.WITHOUT_WAITING);
             return status.stream().anyMatch(ViewRegistry.Part::hasForeignWriter) ? Set.of() : Upkeep.Need.of(status);
         }
 
@@ -135,7 +131,7 @@ public final class StateUpkeep implements AutoCloseable {
             } else if (access == RegistryTable.Access.GRANTED) {
                 var fingerprint = "#" + classes + (KeyColumn.isWritten(connection, states) ? " with keys" : "");
                 var own = new ViewRegistry.Subject(NAME, List.of(ViewRegistry.ROWS, fingerprint));
-                registry.register(connection, own, WITHOUT_WAITING);
+                registry.register(connection, own, ViewRegistry.WITHOUT_WAITING);
                 subject = own;
             } else {
                 isUnavailable = true;

@@ -3,7 +3,6 @@ package dev.casty.postgres.readmodel;
 import dev.casty.Health;
 import dev.casty.StateException;
 import dev.casty.postgres.catalog.Catalog;
-import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.runtime.storage.readmodel.Omissions;
@@ -35,7 +34,7 @@ final class TrackedView implements Upkeep.Derived {
     private final ViewParts parts;
     private final ViewRegistry registry;
     private final Catalog catalog;
-    private final ConnectionPool checks;
+    private final ViewChecks checks;
     private final Omissions omissions;
     private final ViewAudit audit;
     private final SpotCheck spotCheck;
@@ -53,7 +52,7 @@ final class TrackedView implements Upkeep.Derived {
     /** Since when a backfill has been needed, or null. */
     private volatile @Nullable Instant staleSince;
 
-    TrackedView(KeyType<?> key, ViewTable table, ViewRegistry registry, Catalog catalog, ConnectionPool checks) {
+    TrackedView(KeyType<?> key, ViewTable table, ViewRegistry registry, Catalog catalog, ViewChecks checks) {
         this.key = key;
         this.table = table;
         this.registry = registry;
@@ -121,7 +120,7 @@ final class TrackedView implements Upkeep.Derived {
     }
 
     private Set<Upkeep.Need> check(DatabaseConnection connection) throws SQLException {
-        var checked = registry.checkView(connection, parts.subject());
+        var checked = registry.checkView(connection, parts.subject(), checks.settings());
         var status = checked.parts();
         var omitted = checked.hasOmittedActors() ? ViewBackfill.omitted(connection, table) : List.<String>of();
         boolean isComplete = parts.isComplete(status);

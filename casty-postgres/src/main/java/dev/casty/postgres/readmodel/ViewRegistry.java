@@ -26,6 +26,9 @@ public final class ViewRegistry {
 
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    /** A setting for checks on a reader. A lost check is simply repeated, so it needn't wait for the disk or for a standby. */
+    static final String WITHOUT_WAITING = ", set_config('synchronous_commit', 'off', true)";
+
     /** No node can join, change an actor and leave within this time. */
     private static final Duration MAX_GAP = Duration.ofSeconds(3);
 
@@ -129,10 +132,14 @@ public final class ViewRegistry {
     record Status(List<Part> parts, boolean hasOmittedActors) {}
 
     /** Like {@link #check}, and also looks for the marks of a {@link ViewBackfill}, which saves an idle view a statement. */
-    Status checkView(DatabaseConnection connection, Subject subject) throws SQLException {
+    Status checkView(DatabaseConnection connection, Subject subject, String settings) throws SQLException {
         var marks = ", EXISTS (SELECT FROM {view} m WHERE m.name = v.name AND m.part > '!' AND m.part < '#')";
         var rows = renew(
-                connection, subject, foreign + " OR " + gap, marks, row -> Map.entry(part(row), row.getBoolean(5)));
+                connection,
+                subject,
+                foreign + " OR " + gap,
+                marks + settings,
+                row -> Map.entry(part(row), row.getBoolean(5)));
         return new Status(
                 rows.stream().map(Map.Entry::getKey).toList(), rows.getFirst().getValue());
     }
