@@ -87,6 +87,8 @@ record CastyProperties(
      * @param advertisedHost Host name or IP address at which other nodes reach this node, if it differs from the bind
      *     address.
      * @param advertisedPort Port at which other nodes reach this node, if it differs from the port on which it listens.
+     * @param zone Failure domain of this node, such as an availability zone or a rack, over which replicas are spread.
+     *     An empty value means no zone. Not used with PostgreSQL.
      * @param seeds Addresses of the nodes to contact in order to join the cluster, such as shop-0.shop:7100.
      * @param founders Addresses of the initial voting members, which decide who owns replicated actors. Defaults to the
      *     first five seeds, if there are at least two.
@@ -109,6 +111,7 @@ record CastyProperties(
             @Nullable Integer port,
             @Nullable String advertisedHost,
             @Nullable Integer advertisedPort,
+            @Nullable String zone,
             @DefaultValue List<String> seeds,
             @DefaultValue List<String> founders,
             @Nullable Duration joinTimeout,
@@ -143,6 +146,8 @@ record CastyProperties(
      *     request ids. This rules out a rollback to a release without that version.
      * @param handover Whether a new instance may start while the old one is still running, and take over through the
      *     database. Both need this setting. It has no effect in a cluster.
+     * @param maxConnections Maximum number of connections that the journal and the outbox open to the database. Not
+     *     set by default. Startup fails with the minimum if it is too small.
      * @param outbox Whether to provide the TransactionalOutbox bean, create its table and relay its messages.
      */
     record Postgres(
@@ -153,6 +158,7 @@ record CastyProperties(
             @DefaultValue("false") boolean upgradeTables,
             @Nullable Integer upgradeTablesTo,
             @DefaultValue("false") boolean handover,
+            @Nullable Integer maxConnections,
             @DefaultValue("false") boolean outbox) {}
 
     /**

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 
@@ -47,7 +48,12 @@ public final class PostgresAutoConfiguration {
             ObjectProvider<DataSource> database, JournalDataSource dedicated, CastyProperties properties) {
         var settings = properties.postgres();
         var url = settings.url();
+        var max = settings.maxConnections();
         var journal = url == null ? PostgresJournal.of(dedicated.derivedFrom(database.getObject())) : journalAt(url);
+        if (max != null) {
+            journal = bounded(journal, max);
+            dedicated.limitTo(max);
+        }
         var schema = settings.schema();
         LiteralValue.reject("casty.postgres.schema", schema);
         var configured = (schema == null ? journal : journal.schema(schema))
@@ -61,6 +67,14 @@ public final class PostgresAutoConfiguration {
             upgradeTables(() -> configured.upgradeTablesTo(version), "upgrade-tables-to is " + version);
         }
         return configured;
+    }
+
+    private static PostgresJournal bounded(PostgresJournal journal, int max) {
+        try {
+            return journal.maxConnections(max);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidConfigurationPropertyValueException("casty.postgres.max-connections", max, e.getMessage());
+        }
     }
 
     private static PostgresJournal journalAt(String url) {

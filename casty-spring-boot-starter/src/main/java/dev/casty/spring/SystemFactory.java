@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /** Starts the actor system from the properties and the application's beans. */
 final class SystemFactory {
@@ -177,6 +178,9 @@ final class SystemFactory {
         ifSet(cluster.port(), settings::port);
         ifSet(cluster.advertisedHost(), settings::advertisedHost);
         ifSet(cluster.advertisedPort(), settings::advertisedPort);
+        if (StringUtils.hasLength(cluster.zone())) { // empty for an unset variable, as in ${ZONE:}
+            apply("casty.cluster.zone", cluster.zone(), settings::zone);
+        }
         ifSet(cluster.joinTimeout(), settings::joinTimeout);
         ifSet(cluster.leaveTimeout(), settings::leaveTimeout);
         apply(

@@ -3,6 +3,7 @@ package dev.casty.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.cluster.ClusterConfig;
 import dev.casty.dashboard.DashboardPages;
 import dev.casty.dashboard.Operators;
 import dev.casty.journal.Journal;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +130,34 @@ class ConfigurationTest {
                 contexts.withPropertyValues("casty.cluster.enabled=true", "casty.cluster.keyed-replicas=8"),
                 "casty.cluster.keyed-replicas",
                 "must be between 2 and 7");
+    }
+
+    @Test
+    void theZoneReachesTheClusterAndAnEmptyOneMeansNone() {
+        assertThat(zoneOf("casty.cluster.zone=eu-west-1a")).contains("eu-west-1a");
+        assertThat(zoneOf("casty.cluster.zone=${UNSET_ZONE_OF_THIS_TEST:}")).isEmpty();
+    }
+
+    private Optional<String> zoneOf(String property) {
+        var config = new AtomicReference<ClusterConfig>();
+        contexts.withPropertyValues(
+                        "casty.strict=true",
+                        "casty.cluster.enabled=true",
+                        "casty.cluster.network=local",
+                        "casty.cluster.port=0",
+                        property)
+                .withBean(ClusterCustomizer.class, () -> settings -> config.set(settings.build()))
+                .run(context -> assertThat(context).hasNotFailed());
+        return config.get().zone();
+    }
+
+    @Test
+    void anInvalidZoneFailsStartup() {
+        assertRejected(
+                contexts.withPropertyValues(
+                        "casty.cluster.enabled=true", "casty.cluster.zone=${UNSET_ZONE_OF_THIS_TEST}"),
+                "casty.cluster.zone",
+                "must have 1 to 63 letters");
     }
 
     @Test

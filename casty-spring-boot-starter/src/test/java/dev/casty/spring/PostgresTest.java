@@ -88,6 +88,25 @@ class PostgresTest {
     }
 
     @Test
+    void theBoundOnConnectionsReachesTheJournalAndItsPool() {
+        contexts.withPropertyValues("casty.strict=true", "casty.postgres.max-connections=9")
+                .run(context -> assertThat(context.getBean(JournalDataSource.class))
+                        .extracting("copy.maximumPoolSize")
+                        .isEqualTo(9));
+        contexts.withPropertyValues(
+                        "casty.postgres.max-connections=3", "casty.cluster.enabled=true", "casty.cluster.port=0")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("maxConnections must be at least"));
+        contexts.withPropertyValues("casty.postgres.max-connections=0")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("casty.postgres.max-connections", "must be from 3"));
+    }
+
+    @Test
     void aRandomSchemaGivesEachContextActorsOfItsOwn() {
         for (int i = 0; i < 2; i++) {
             contexts.withInitializer(context -> RandomValuePropertySource.addToEnvironment(context.getEnvironment()))

@@ -35,6 +35,10 @@ final class HikariCopy extends HikariDataSource {
                 : application;
     }
 
+    static void limit(DataSource copy, int maxConnections) {
+        ((HikariCopy) copy).setMaximumPoolSize(maxConnections);
+    }
+
     static void close(DataSource copy) {
         ((HikariCopy) copy).close();
     }

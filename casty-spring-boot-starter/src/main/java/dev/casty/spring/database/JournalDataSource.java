@@ -16,7 +16,8 @@ import org.springframework.util.ClassUtils;
 public final class JournalDataSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalDataSource.class);
 
-    private @Nullable Runnable closer;
+    /** The pool that this class has created, if any. */
+    private @Nullable DataSource copy;
 
     /** Returns the data source for the journal. Called at most once. */
     public DataSource derivedFrom(DataSource application) {
@@ -27,9 +28,16 @@ public final class JournalDataSource implements AutoCloseable {
                             + " connections. Set casty.postgres.url to give the journal its own connections",
                     application.getClass().getName());
         } else {
-            closer = () -> HikariCopy.close(derived);
+            copy = derived;
         }
         return derived;
+    }
+
+    /** Applies the journal's bound to its pool too, which keeps the connections that the journal has closed. */
+    public void limitTo(int maxConnections) {
+        if (copy != null) {
+            HikariCopy.limit(copy, maxConnections);
+        }
     }
 
     private static boolean isPresent(String className) {
@@ -38,8 +46,8 @@ public final class JournalDataSource implements AutoCloseable {
 
     @Override
     public void close() {
-        if (closer != null) {
-            closer.run();
+        if (copy != null) {
+            HikariCopy.close(copy);
         }
     }
 }
