@@ -38,6 +38,10 @@ spec:
       terminationGracePeriodSeconds: 45 # preStop 5 s, request draining 5 s, leaveTimeout 15 s, takeover 15 s
       topologySpreadConstraints:
         - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: shop}}
+        - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {app: shop}}
@@ -51,7 +55,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: HOST
               value: $(POD).shop-nodes.$(NAMESPACE).svc
-            - name: SEEDS # The first three pods, which are also the founders. Don't change them when you scale.
+            - name: ZONE # Kubernetes 1.35 copies this label from the pod's machine. Without it, the value is empty.
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+            - name: SEEDS # The first three pods, which are also the first founders. Don't change them when you scale.
               value: >-
                 shop-0.shop-nodes.$(NAMESPACE).svc:7100
                 shop-1.shop-nodes.$(NAMESPACE).svc:7100

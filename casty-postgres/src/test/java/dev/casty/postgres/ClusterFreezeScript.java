@@ -2,10 +2,13 @@ package dev.casty.postgres;
 
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
-import dev.casty.cluster.HashRing;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
+import dev.casty.cluster.placement.Placement;
+import dev.casty.cluster.placement.StoreProfile;
+import dev.casty.cluster.placement.StoreProfiles;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.netty.TransportSettings;
@@ -14,6 +17,7 @@ import dev.casty.runtime.actor.host.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Two nodes of a cluster. The peer returns the subject's shards once that has resumed, so there are no offers. */
@@ -82,10 +86,11 @@ final class ClusterFreezeScript extends FreezeScript {
      */
     @Override
     GuestbookOracle bookOn(ActorSystem host, String description) {
-        var ring = new HashRing();
-        List.of(subject, peer).forEach(each -> ring.addNode(nameOnRing(each)));
+        var profiles = new TreeMap<Long, StoreProfile>();
+        List.of(subject, peer).forEach(each -> profiles.put(storeOf(each), StoreProfile.SHARED));
+        var placement = Placement.empty().on(profiles.keySet(), new StoreProfiles(profiles));
         var book = Stream.generate(() -> newBook(description))
-                .filter(each -> ring.nodeOf(shardOf(each)).orElseThrow().equals(nameOnRing(host)))
+                .filter(each -> placement.storesOf(shardOf(each)).getFirst() == storeOf(host))
                 .findFirst()
                 .orElseThrow();
         awaitHost(book, host);
@@ -97,11 +102,11 @@ final class ClusterFreezeScript extends FreezeScript {
     }
 
     /** With a shared journal, a node's uid is its storage ID. */
-    private static String nameOnRing(ActorSystem node) {
-        return Long.toHexString(((DefaultClusterSystem) node).node().self().uid());
+    private static long storeOf(ActorSystem node) {
+        return ((DefaultClusterSystem) node).node().self().uid();
     }
 
-    private static String shardOf(GuestbookOracle book) {
-        return ShardedName.ofShared(book.name()).shard().toString();
+    private static Shard shardOf(GuestbookOracle book) {
+        return ShardedName.ofShared(book.name()).shard();
     }
 }

@@ -17,10 +17,13 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
@@ -48,6 +51,9 @@ final class SimulatedNodes {
     private OptionalLong memoryBudget = OptionalLong.empty();
     private final Map<Integer, Release> releases = new HashMap<>();
 
+    private final Map<Integer, String> zones = new HashMap<>();
+    private final Set<Integer> withoutJournal = new HashSet<>();
+    private boolean namesFounders = true;
     private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
 
     /** Caches the type index of each class loader for all runs. */
@@ -96,6 +102,21 @@ final class SimulatedNodes {
     /** Sets the newest protocol version of a node, from its next start on. */
     void limitProtocol(int number, int version) {
         protocolVersions.put(number, version);
+    }
+
+    /** Sets the zone of a node, from its next start on. */
+    void setZone(int number, String zone) {
+        zones.put(number, zone);
+    }
+
+    /** Runs a node without a journal, from its next start on. */
+    void omitJournal(int number) {
+        withoutJournal.add(number);
+    }
+
+    /** Makes the nodes that are created from now on list the initial founders only as their seeds. */
+    void useSeedsAsFounders() {
+        namesFounders = false;
     }
 
     int size() {
@@ -166,18 +187,26 @@ final class SimulatedNodes {
         return node;
     }
 
-    private DefaultClusterSystem create(int number, NodeAddress[] seeds) {
-        var config = preset.get()
-                .port(0)
-                .journal(storage.journalOf(number))
-                // With a database, nodes discover each other through the authority.
-                .seeds(storage.hasDatabase() ? new NodeAddress[0] : seeds)
-                .founders(founders)
-                .forgetAfter(FORGET_AFTER)
-                .provide(provisionsOf(number));
+    private ClusterConfig.Builder configure(int number, NodeAddress[] seeds) {
+        var config = preset.get().port(0).forgetAfter(FORGET_AFTER).provide(provisionsOf(number));
+        if (namesFounders) {
+            // With a database, nodes discover each other through the authority.
+            config.seeds(storage.hasDatabase() ? new NodeAddress[0] : seeds).founders(founders);
+        } else {
+            config.seeds(founders);
+        }
+        if (!withoutJournal.contains(number)) {
+            config.journal(storage.journalOf(number));
+        }
+        Optional.ofNullable(zones.get(number)).ifPresent(config::zone);
         limits.values().forEach(config::limit);
         memoryBudget.ifPresent(config::memoryBudget);
         storage.openAuthority(number).ifPresent(config::authority);
+        return config;
+    }
+
+    private DefaultClusterSystem create(int number, NodeAddress[] seeds) {
+        var config = configure(number, seeds);
         var port = network.open(number, protocolVersions.getOrDefault(number, Transport.VERSION));
         if (number < ports.size()) {
             ports.set(number, port);

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -33,13 +34,23 @@ public final class Negotiation {
     private static final Logger LOG = LoggerFactory.getLogger(Negotiation.class);
 
     private final Transport transport;
-    private final Capabilities own;
+    private volatile Capabilities own;
     private final Map<Peer, Capabilities> peers = new ConcurrentHashMap<>();
     private volatile boolean hasMetOlderVersion;
 
     Negotiation(Transport transport) {
         this.transport = transport;
         own = new Capabilities(transport.newestVersion(), EnumSet.allOf(Capability.class));
+    }
+
+    /** Sets the zone that this node announces. Call it before the transport starts. */
+    public void declareZone(String zone) {
+        own = new Capabilities(own.version(), own.features(), zone);
+    }
+
+    /** Returns this node's capabilities as its peers learn them. */
+    public Capabilities announced() {
+        return own.version() > Protocol1.VERSION ? own : Protocol1.capabilities(true, true, Set.of());
     }
 
     /** Returns this node's newest protocol version. */

@@ -15,6 +15,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
+import dev.casty.cluster.replicated.coordination.ConfiguredFounders;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.inspect.Inspector;
@@ -191,7 +192,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             node.replicas().whenFoundersAreNeeded(defaultFounders::bootstrap);
             node.start(config.seeds());
             if (!config.founders().isEmpty()) {
-                node.replicas().bootstrap(config.founders());
+                node.replicas().bootstrap(new ConfiguredFounders(config.founders(), true));
             }
         } else {
             var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());

@@ -2,6 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.replicated.coordination.ConfiguredFounders;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,7 +53,7 @@ final class DefaultFounders {
             return false;
         }
         if (started.compareAndSet(false, true)) {
-            blockingExecutor.execute(() -> node.replicas().bootstrap(addresses));
+            blockingExecutor.execute(() -> node.replicas().bootstrap(new ConfiguredFounders(addresses, false)));
         }
         return true;
     }

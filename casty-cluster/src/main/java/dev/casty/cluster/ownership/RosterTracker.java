@@ -1,24 +1,23 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.HashRing;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.placement.Placement;
 import dev.casty.cluster.shard.Shard;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the cluster-wide roster of stores, and places shards on them by consistent hashing.
+ * Maintains the cluster-wide roster of stores, and keeps the {@link Placement} of shards on them up to date.
  *
  * <p>A node adds itself and any other new stores. The first live node on the roster removes stores that have been
  * unreachable for too long. A store whose node has returned with a different journal is removed immediately, because
@@ -36,17 +35,13 @@ public final class RosterTracker {
     private final RegisterClient registers;
     private final OwnershipContext context;
     private final StoreNetwork network;
+    private final ProfileRegister profiles;
     private final Map<Long, Long> unreachableSince = new HashMap<>();
     /** The roster to use while the register is empty. */
     private StorageRoster initialRoster = new StorageRoster(new TreeSet<>());
 
     private StorageRoster roster = initialRoster;
-    /** Updated lazily, because clusters without sharded actors never need it. */
-    private final HashRing ring = new HashRing();
-    /** The stores that are on the ring. */
-    private SortedSet<Long> onRing = Collections.emptySortedSet();
-    /** Caches the ring's results, because an owner checks hundreds of shards several times a second. */
-    private final Map<Shard, List<Long>> placements = new HashMap<>();
+    private Placement placement = Placement.empty();
 
     private Predicate<StorageRoster> admission = any -> true;
     private boolean hasBeenRead;
@@ -68,6 +63,7 @@ public final class RosterTracker {
         registers = context.registers();
         this.context = context;
         network = context.network();
+        profiles = new ProfileRegister(context);
     }
 
     /** Uses the founders as the initial roster, so that they don't have to compete to add themselves. */
@@ -96,37 +92,22 @@ public final class RosterTracker {
         return roster.stores().contains(store);
     }
 
-    /**
-     * Returns the stores that should hold a shard, with the preferred owner first. For a shard in a shared journal,
-     * returns all stores in order of preference.
-     */
+    /** Returns the current placement, which is a new instance after every change. */
+    public Placement placement() {
+        return placement;
+    }
+
+    /** See {@link Placement#storesOf}. */
     public List<Long> placementOf(Shard shard) {
-        return placements.computeIfAbsent(shard, this::place);
-    }
-
-    private List<Long> place(Shard shard) {
-        updateRing();
-        int count = shard.isShared() ? roster.stores().size() : shard.replicas();
-        return ring.preferenceList(shard.toString(), count).stream()
-                .map(each -> Long.parseUnsignedLong(each, 16))
-                .toList();
-    }
-
-    private void updateRing() {
-        var stores = roster.stores();
-        if (onRing != stores) {
-            onRing.stream().filter(each -> !stores.contains(each)).forEach(each -> ring.removeNode(nameOf(each)));
-            stores.forEach(each -> ring.addNode(nameOf(each)));
-            onRing = stores;
-        }
-    }
-
-    private static String nameOf(long store) {
-        return Long.toHexString(store);
+        return placement.storesOf(shard);
     }
 
     /** Called periodically to read or update the roster. */
     void check() {
+        if (!leaving) {
+            profiles.check(roster.stores());
+        }
+        updatePlacement();
         if (busy) {
             return;
         }
@@ -222,10 +203,7 @@ public final class RosterTracker {
         busy = true;
         var callbacks = List.copyOf(waiting);
         waiting.clear();
-        registers.read(StorageRoster.REGISTER, register -> {
-            if (register != null) {
-                adopt(register);
-            }
+        read(register -> {
             onOperationDone();
             callbacks.forEach(each -> each.accept(register != null));
         });
@@ -233,24 +211,36 @@ public final class RosterTracker {
 
     private void change(UnaryOperator<StorageRoster> update) {
         busy = true;
-        registers.read(StorageRoster.REGISTER, register -> {
-            if (register == null) {
+        read(register -> {
+            var next = register == null ? roster : update.apply(roster);
+            if (register == null || next.equals(roster)) {
                 onOperationDone();
-                return;
+            } else if (roster.stores().containsAll(next.stores())) {
+                write(register.version(), next);
+            } else {
+                add(register.version(), next);
             }
-            adopt(register);
-            var next = update.apply(roster);
-            if (next.equals(roster)) {
-                onOperationDone();
-                return;
-            }
-            registers.change(StorageRoster.REGISTER, register.version(), next.toBytes(), result -> {
-                if (result != null) {
-                    adopt(result);
-                }
-                onOperationDone();
-            });
         });
+    }
+
+    /** The profiles are written first, because a store without one would switch all nodes to another placement. */
+    private void add(long version, StorageRoster next) {
+        profiles.record(next.stores(), succeeded -> {
+            if (succeeded) {
+                write(version, next);
+            } else {
+                onOperationDone();
+            }
+        });
+    }
+
+    private void read(Consumer<@Nullable Register> callback) {
+        registers.read(StorageRoster.REGISTER, register -> adopt(register, callback));
+    }
+
+    private void write(long version, StorageRoster next) {
+        registers.change(
+                StorageRoster.REGISTER, version, next.toBytes(), result -> adopt(result, any -> onOperationDone()));
     }
 
     /** Callbacks that were added during the operation need a read that starts after them. */
@@ -261,17 +251,32 @@ public final class RosterTracker {
         }
     }
 
-    private void adopt(Register register) {
-        hasBeenRead = true;
-        adopt(register.version() == 0 ? initialRoster : StorageRoster.of(register));
+    /** Adopts a register's roster once the profiles of its new stores are known. Reports null if that has failed. */
+    private void adopt(@Nullable Register register, Consumer<@Nullable Register> callback) {
+        if (register == null) {
+            callback.accept(null);
+            return;
+        }
+        var newest = register.version() == 0 ? initialRoster : StorageRoster.of(register);
+        var added = new TreeSet<>(newest.stores());
+        added.removeIf(each -> hasBeenRead && contains(each));
+        profiles.learn(added, succeeded -> {
+            if (succeeded) {
+                hasBeenRead = true;
+                adopt(newest);
+            }
+            callback.accept(succeeded ? register : null);
+        });
     }
 
     private void adopt(StorageRoster newest) {
         left = leaving && !newest.stores().contains(self);
-        if (!newest.equals(roster)) {
-            roster = newest;
-            placements.clear();
-        }
+        roster = newest;
+        updatePlacement();
+    }
+
+    private void updatePlacement() {
+        placement = placement.on(roster.stores(), profiles.update(roster.stores()));
     }
 
     /** Marks this node as leaving. One of the next checks {@linkplain #hasLeft removes it from the roster}. */

@@ -1,6 +1,8 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.placement.StoreProfile;
 import dev.casty.cluster.shard.Shard;
+import java.util.Optional;
 import java.util.Set;
 
 /** The liveness of the other nodes and the means to message them, addressed by storage ID. Called on the loop. */
@@ -16,6 +18,12 @@ public interface StoreNetwork {
 
     /** Returns the live stores that were not on the roster when they announced themselves. */
     Set<Long> newStores();
+
+    /** Returns this node's profile, which is empty only if the node is limited to an older protocol. */
+    Optional<StoreProfile> ownProfile();
+
+    /** Returns the profile that a live store has announced, which is empty if its node runs an older version. */
+    Optional<StoreProfile> profileOf(long store);
 
     /** Returns the name of a store's node, for log messages. */
     String nameOf(long store);

@@ -1,7 +1,6 @@
 package dev.casty.cluster.replicated;
 
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.ShardedEntry;
@@ -9,7 +8,9 @@ import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.ServiceGap;
 import dev.casty.cluster.ownership.StartupReadiness;
+import dev.casty.cluster.replicated.coordination.ConfiguredFounders;
 import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
 import dev.casty.cluster.replicated.coordination.ExternalAuthority;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
@@ -43,6 +44,7 @@ import dev.casty.spi.KeyType;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,8 @@ public final class ReplicatedStorage implements ShardStorage {
     private final EntryLimit limit;
     private final GenerationJournal journal;
     private final ShardServices services;
+    private final boolean hasJournal;
+    private final MemoryReplicaMonitor memoryReplicas;
     private final ReplicaStore replicaStore;
     private final VersionStore versions;
 
@@ -93,6 +97,8 @@ public final class ReplicatedStorage implements ShardStorage {
                 text -> context.routing().local().warn(EntryLimit.class, text));
 
         // Local storage.
+        hasJournal = privateJournal != null;
+        memoryReplicas = new MemoryReplicaMonitor(name, loop, this::holds);
         var storage = privateJournal == null ? new MemoryJournal().open() : privateJournal;
         long storageId = StorageId.readOrCreate(storage, context.random());
         journal = new GenerationJournal(storage, loop);
@@ -104,11 +110,10 @@ public final class ReplicatedStorage implements ShardStorage {
                 storage,
                 actors -> newActorJournal(actors, storage.wakesActors()));
         var storages = services.storages();
-        replicaStore = new ReplicaStore(journal, loop, ShardedEntry::wakeMillis, services.waker()::onStateChanged);
+        replicaStore = new ReplicaStore(journal, loop, ShardedEntry::wakeMillis, this::beforeWrite);
 
         // Coordination.
-        embeddedAuthority =
-                new EmbeddedAuthority(context.self(), storageId, storages, transport, journal, privateJournal != null);
+        embeddedAuthority = new EmbeddedAuthority(context.self(), storageId, storages, transport, journal, hasJournal);
         if (authority == null) {
             ExternalAuthority.requireNone(journal, name);
             coordination = embeddedAuthority;
@@ -119,7 +124,7 @@ public final class ReplicatedStorage implements ShardStorage {
         staleCheck = new StaleJournalCheck(storageId, journal, loop, coordination, name);
 
         // Replication.
-        versions = new VersionStore(journal, loop, services.waker()::onStateChanged);
+        versions = new VersionStore(journal, loop, this::beforeWrite);
         quorums = new QuorumReplication(services.coordinated(), replicaStore);
         eventual = new EventualReplication(
                 storageId,
@@ -139,6 +144,21 @@ public final class ReplicatedStorage implements ShardStorage {
     /** Returns the replicas of a node, unless it uses a shared journal. */
     public static Optional<ReplicatedStorage> of(ShardServices services) {
         return services.storage() instanceof ReplicatedStorage replicas ? Optional.of(replicas) : Optional.empty();
+    }
+
+    private void beforeWrite(String key, long wakeMillis) {
+        services.waker().onStateChanged(key, wakeMillis);
+        if (!hasJournal) {
+            memoryReplicas.onWrite(key);
+        }
+    }
+
+    /** Every member holds replicas with {@code ONE}, whether or not it has a journal. */
+    private CompletionStage<Boolean> holds(Shard shard) {
+        return ownership()
+                .filter(any -> shard.consistency() != Consistency.ONE)
+                .map(each -> each.holds(shard))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
     }
 
     private StateJournal newActorJournal(ShardServices actors, boolean wakesActors) {
@@ -188,12 +208,12 @@ public final class ReplicatedStorage implements ShardStorage {
     }
 
     /** Lets this node own shards once these founders have met. Blocks on the journal. Call it once, on any thread. */
-    public void bootstrap(List<NodeAddress> founders) {
+    public void bootstrap(ConfiguredFounders founders) {
         var settings = context.settings();
         var registers = embeddedAuthority.startProposer(context.random(), settings.leaseNanos());
         var owners = createOwners(registers);
         startOwning(owners);
-        embeddedAuthority.bootstrap(founders, agreed -> {
+        embeddedAuthority.bootstrap(founders.addresses(), agreed -> {
             registers.adopt(VoterConfig.of(agreed));
             owners.roster().bootstrapped(agreed);
         });
@@ -225,6 +245,11 @@ public final class ReplicatedStorage implements ShardStorage {
     @Override
     public boolean sharesJournal() {
         return false;
+    }
+
+    @Override
+    public boolean hasJournal() {
+        return hasJournal;
     }
 
     @Override
@@ -282,6 +307,16 @@ public final class ReplicatedStorage implements ShardStorage {
     @Override
     public Optional<String> journalProblem() {
         return staleCheck.problem();
+    }
+
+    @Override
+    public List<ServiceGap> warnings() {
+        return Stream.of(
+                        memoryReplicas.warning(),
+                        ownership().flatMap(QuorumOwnership::zoneWarning),
+                        replacer().flatMap(FounderReplacer::zoneWarning))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     @Override

@@ -71,8 +71,14 @@ public record Shard(Consistency consistency, int replicas, int number) implement
     }
 
     private static List<Shard> shared(int first) {
-        return IntStream.range(first, first + SHARED_COUNT)
-                .mapToObj(each -> new Shard(Consistency.QUORUM, SHARED, each))
+        return new Shard(Consistency.QUORUM, SHARED, first).group();
+    }
+
+    /** Returns the shards among which the keys of this one's scope are divided, in order. */
+    public List<Shard> group() {
+        int first = isForSingletons() ? COUNT : 0;
+        return IntStream.range(first, first + (isShared() ? SHARED_COUNT : COUNT))
+                .mapToObj(each -> new Shard(consistency, replicas, each))
                 .toList();
     }
 

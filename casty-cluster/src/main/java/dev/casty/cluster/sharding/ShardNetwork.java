@@ -1,12 +1,15 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.CoordinatedHosting;
+import dev.casty.cluster.link.Capabilities;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Protocol1;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.StoreNetwork;
+import dev.casty.cluster.placement.StoreProfile;
 import dev.casty.cluster.routing.ConstructorsInUse;
 import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.shard.Shard;
@@ -14,6 +17,7 @@ import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;
 import dev.casty.cluster.wakeup.SingletonMonitor;
 import io.netty.buffer.ByteBuf;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,6 +46,7 @@ public final class ShardNetwork implements StoreNetwork {
 
         links = context.links();
         match = context.factory().compatibility();
+        links.negotiation().declareZone(context.zone());
     }
     // ---- outgoing
 
@@ -63,6 +68,25 @@ public final class ShardNetwork implements StoreNetwork {
     @Override
     public Set<Long> newStores() {
         return storages.newIds();
+    }
+
+    @Override
+    public Optional<StoreProfile> ownProfile() {
+        return profile(links.negotiation().announced(), storage.hasJournal());
+    }
+
+    @Override
+    public Optional<StoreProfile> profileOf(long storageId) {
+        return Optional.ofNullable(storages.livePeer(storageId))
+                .flatMap(links.negotiation()::of)
+                .flatMap(each -> profile(each, storages.hasJournal(storageId)));
+    }
+
+    private Optional<StoreProfile> profile(Capabilities node, boolean hasJournal) {
+        if (!node.has(Capability.BALANCED_PLACEMENT)) {
+            return Optional.empty();
+        }
+        return Optional.of(storage.sharesJournal() ? StoreProfile.SHARED : new StoreProfile(node.zone(), hasJournal));
     }
 
     @Override

@@ -29,6 +29,11 @@ public interface ShardStorage {
     /** Returns whether the states are in a journal that all nodes share. Thread-safe. */
     boolean sharesJournal();
 
+    /** Returns whether the states survive a restart of this node. Thread-safe. */
+    default boolean hasJournal() {
+        return true;
+    }
+
     /** Returns whether the nodes run the coordination store themselves. Thread-safe. */
     default boolean hasFounders() {
         return false;

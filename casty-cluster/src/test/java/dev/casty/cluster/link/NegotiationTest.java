@@ -57,6 +57,16 @@ class NegotiationTest {
     }
 
     @Test
+    void aPeerLearnsTheZoneWithTheCapabilities() {
+        var peer = node.another();
+        node.links().negotiation().declareZone("eu-west-1a");
+
+        introduce(node, peer);
+
+        assertThat(known(peer, node).zone()).isEqualTo("eu-west-1a");
+    }
+
+    @Test
     void aConnectedPeerOfProtocol2GetsAnItemAndNoPseudoClasses() {
         var peer = node.another();
 

@@ -1,6 +1,8 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.placement.StoreProfile;
 import dev.casty.cluster.shard.Shard;
+import java.util.Optional;
 import java.util.Set;
 
 /** A network with a fixed set of live stores. */
@@ -13,6 +15,16 @@ public record FakeStoreNetwork(Set<Long> liveStores, Set<Long> newStores) implem
     @Override
     public boolean isReplaced(long store) {
         return false;
+    }
+
+    @Override
+    public Optional<StoreProfile> ownProfile() {
+        return Optional.of(StoreProfile.SHARED);
+    }
+
+    @Override
+    public Optional<StoreProfile> profileOf(long store) {
+        return ownProfile();
     }
 
     @Override

@@ -8,7 +8,10 @@ import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -23,35 +26,35 @@ class RosterTrackerTest {
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final Set<Long> all = LongStream.rangeClosed(1, NODES).boxed().collect(Collectors.toSet());
-    private final OneRegister authority = new OneRegister();
+    private final SlowAuthority authority = new SlowAuthority();
     private final List<RosterTracker> nodes =
             all.stream().sorted().map(this::node).toList();
 
-    /** An authority with a single register and a fixed latency. */
-    private final class OneRegister implements Authority {
-        private Register register = Register.EMPTY;
-        private int changes;
+    /** An authority with a fixed latency. */
+    private final class SlowAuthority implements Authority {
+        private final Map<String, Register> registers = new HashMap<>();
+        private final List<String> changes = new ArrayList<>();
 
         @Override
         public CompletableFuture<Register> read(String name) {
-            return later(() -> {});
+            return later(name, () -> {});
         }
 
         @Override
         public CompletableFuture<Register> change(String name, long version, byte[] value) {
-            changes++;
-            return later(() -> {
-                if (register.version() == version) {
-                    register = new Register(version + 1, value);
+            changes.add(name);
+            return later(name, () -> {
+                if (registers.getOrDefault(name, Register.EMPTY).version() == version) {
+                    registers.put(name, new Register(version + 1, value));
                 }
             });
         }
 
-        private CompletableFuture<Register> later(Runnable change) {
+        private CompletableFuture<Register> later(String name, Runnable change) {
             var answer = new CompletableFuture<Register>();
             agenda.after(LEG_NANOS, () -> {
                 change.run();
-                var now = register;
+                var now = registers.getOrDefault(name, Register.EMPTY);
                 agenda.after(LEG_NANOS, () -> answer.complete(now));
             });
             return answer;
@@ -82,7 +85,7 @@ class RosterTrackerTest {
             agenda.runUntil(agenda.now() + CHECK_NANOS);
         }
         assertThat(nodes).allSatisfy(each -> assertThat(each.roster().stores()).hasSize(NODES));
-        assertThat(authority.changes).isEqualTo(1);
+        assertThat(authority.changes).containsExactly(ProfileRegister.NAME, StorageRoster.REGISTER);
     }
 
     @Test

@@ -39,6 +39,10 @@ final class Shop {
                             certificates.resolve("tls.crt"),
                             certificates.resolve("tls.key"),
                             certificates.resolve("ca.crt")));
+            var zone = System.getenv("ZONE");
+            if (zone != null && !zone.isEmpty()) {
+                config.zone(zone);
+            }
         }
         var system = ClusterSystem.start(config.build());
         // endregion node

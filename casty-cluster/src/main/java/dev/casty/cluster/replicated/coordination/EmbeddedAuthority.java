@@ -247,8 +247,14 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     private void onVoters(Peer from, VoterConfig theirs) {
-        if (learn(from, theirs) && voters().number() > theirs.number()) {
+        if (!learn(from, theirs)) {
+            return;
+        }
+        if (voters().number() > theirs.number()) {
             sendVoters(from, voters());
+        }
+        if (proposer == null && !theirs.voters().isEmpty()) {
+            requestBootstrap(); // This node joined before the founders met, and must take its share of the shards.
         }
     }
 

@@ -1,8 +1,9 @@
 package dev.casty.cluster.replicated.coordination;
 
 import dev.casty.cluster.ClusterConfig;
-import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.ownership.RosterTracker;
+import dev.casty.cluster.ownership.ServiceGap;
+import dev.casty.cluster.ownership.StandingWarning;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.cluster.transport.Loop;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
@@ -19,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the number of founders at its target. It fills vacant seats, and replaces a founder that has been down for too
- * long or has lost its journal, provided that another node with a journal can take the seat. The first live founder
- * does this; it is harmless if two nodes both believe they are first. Confined to the event loop.
+ * long or has lost its journal, provided that another node with a journal can take the seat. It also moves seats out of a
+ * zone that has their majority. The first live founder does this; it is harmless if two nodes both believe they are first. Confined to the event loop.
  */
 public final class FounderReplacer {
     private static final Logger LOG = LoggerFactory.getLogger(FounderReplacer.class);
@@ -30,13 +32,14 @@ public final class FounderReplacer {
     private static final int MAX_FAILURES = 2;
 
     private final long self;
-    private final List<NodeAddress> configuredFounders;
+    private final ConfiguredFounders configured;
     private final EmbeddedAuthority authority;
     private final PeerStorages storages;
     private final RosterTracker roster;
     private final Loop loop;
     private final long intervalNanos;
     private final FounderAbsences absences;
+    private final StandingWarning zoneWarning;
     private final SpareVoteMonitor spareVotes = new SpareVoteMonitor();
     private volatile FounderStatus status = FounderStatus.UNKNOWN;
     /** The number of founders requested by a replacement in progress, or 0 to keep the current number. */
@@ -48,23 +51,24 @@ public final class FounderReplacer {
     /**
      * Creates the monitor of one node.
      *
-     * @param configuredFounders the configured founders, which are preferred for a vacant seat
+     * @param configured the initial founders, which are preferred for a vacant seat
      */
     public FounderReplacer(
             long self,
-            List<NodeAddress> configuredFounders,
+            ConfiguredFounders configured,
             EmbeddedAuthority authority,
             PeerStorages storages,
             RosterTracker roster,
             Loop loop,
             long replaceAfterNanos) {
         this.self = self;
-        this.configuredFounders = configuredFounders;
+        this.configured = configured;
         this.authority = authority;
         this.storages = storages;
         this.roster = roster;
         this.loop = loop;
-        absences = new FounderAbsences(self, configuredFounders, storages, replaceAfterNanos);
+        absences = new FounderAbsences(self, configured.addresses(), storages, replaceAfterNanos);
+        zoneWarning = new StandingWarning(loop);
         intervalNanos = Math.min(MAX_INTERVAL_NANOS, replaceAfterNanos / CHECKS_PER_TIMEOUT);
     }
 
@@ -84,6 +88,7 @@ public final class FounderReplacer {
         var reconfiguration = authority.reconfiguration();
         absences.update(voters, loop.nanoTime());
         status = absences.status(voters);
+        zones().dominantZone(voters).ifPresentOrElse(this::warnOfZone, zoneWarning::clear);
         if (spareVotes.shouldWarn(voters, status.liveCount(), loop.nanoTime()) && isFirst(voters)) {
             LOG.warn(
                     "Only {} of the founders {} are running, which is a bare majority. If one more stops, QUORUM and"
@@ -110,6 +115,24 @@ public final class FounderReplacer {
         }
     }
 
+    private void warnOfZone(String zone) {
+        zoneWarning.raise("the zone " + zone + " has a majority of the founders " + status.all()
+                + ", so QUORUM and ALL actors would be unavailable without it. "
+                + (configured.areNamed()
+                        ? "Founders that the configuration names keep their seats. Remove that setting, and keep the"
+                                + " same nodes as the seeds"
+                        : "If this lasts, run three or five founders, and a node with a journal in each zone"));
+    }
+
+    /** Returns the warning that one zone has a majority of the founders. Thread-safe. */
+    public Optional<ServiceGap> zoneWarning() {
+        return zoneWarning.get();
+    }
+
+    private FounderZones zones() {
+        return new FounderZones(roster.placement().profiles(), this::isNamed);
+    }
+
     /** Returns the next step toward the target number of live founders, or the same configuration if there is none. */
     private VoterConfig repair(VoterConfig voters) {
         int founders = voters.voters().size();
@@ -125,7 +148,9 @@ public final class FounderReplacer {
             return fewer.majority() < voters.majority() ? fewer : voters;
         }
         if (founders == voters.targetSize()) {
-            return absences.nextToReplace(loop.nanoTime()).map(voters::without).orElse(voters);
+            return absences.nextToReplace(loop.nanoTime())
+                    .map(voters::without)
+                    .orElseGet(() -> spread(voters, candidate));
         }
         // A founder that is down makes way first, or the larger majority would depend on the candidate's vote.
         var more = voters.with(candidate);
@@ -133,11 +158,26 @@ public final class FounderReplacer {
         return more.majority() > voters.majority() && !isLive(weakest) && founders > 1 ? voters.without(weakest) : more;
     }
 
+    /**
+     * Starts to move a seat out of a dominant zone, if all founders are up and no older node could undo that. As in
+     * {@link #next}, the successor is added first if there is room for it.
+     */
+    private VoterConfig spread(VoterConfig voters, long candidate) {
+        if (!roster.placement().isBalanced()
+                || !voters.voters().stream().allMatch(this::stays)
+                || !zones().shouldMoveSeat(voters, candidate)) {
+            return voters;
+        }
+        return voters.voters().size() < ClusterConfig.MAX_FOUNDERS
+                ? voters.with(candidate)
+                : voters.without(zones().mostRedundant(voters));
+    }
+
     private long leastNeeded(VoterConfig voters) {
         return voters.voters().stream()
                 .filter(each -> !stays(each))
                 .min(Comparator.comparing(this::isLive))
-                .orElse(voters.voters().getLast());
+                .orElseGet(() -> zones().mostRedundant(voters));
     }
 
     private boolean hasMajority(VoterConfig voters) {
@@ -231,15 +271,23 @@ public final class FounderReplacer {
         if (!leaving && authority.hasJournal()) {
             eligible.add(self);
         }
+        var zones = zones();
         return eligible.stream()
                 .filter(each -> roster.contains(each) && !voters.voters().contains(each))
-                .min(Comparator.comparing((Long each) -> !isConfigured(each)).thenComparing(Comparator.naturalOrder()))
+                .min(Comparator.comparing((Long each) -> !isNamed(each))
+                        .thenComparingLong(each -> zones.seatsInZoneOf(each, voters))
+                        .thenComparing(each -> !isConfigured(each))
+                        .thenComparing(Comparator.naturalOrder()))
                 .orElse(null);
+    }
+
+    private boolean isNamed(long storageId) {
+        return configured.areNamed() && isConfigured(storageId);
     }
 
     private boolean isConfigured(long storageId) {
         var peer = storages.livePeer(storageId);
-        return peer != null && configuredFounders.contains(peer.address());
+        return peer != null && configured.addresses().contains(peer.address());
     }
 
     /** Ends this node's periodic repairs, and starts its {@link SeatHandover}. */

@@ -3,17 +3,17 @@ package dev.casty.cluster.replicated.ownership;
 import dev.casty.cluster.ownership.RosterTracker;
 import dev.casty.cluster.ownership.ShardFinder;
 import dev.casty.cluster.ownership.ShardOwner;
+import dev.casty.cluster.placement.Placement;
 import dev.casty.cluster.replicated.quorum.ReplicaStore;
 import dev.casty.cluster.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets idle shards an owner, so that their lost replicas are replaced. Only an owner re-replicates a shard, and a shard
  * whose owner has failed would otherwise have none until its next message, while another disk could fail. Whenever the
- * roster changes, each node therefore resolves the owners of all shards that it stores, a few at a time.
+ * placement changes, each node therefore resolves the owners of all shards that it stores, a few at a time.
  */
 final class IdleShardRepair {
     private static final int BATCH_SIZE = 16;
@@ -21,7 +21,7 @@ final class IdleShardRepair {
     private final RosterTracker roster;
     private final ReplicaStore replicaStore;
     private final Deque<Shard> remaining = new ArrayDeque<>();
-    private SortedSet<Long> stores = new TreeSet<>();
+    private @Nullable Placement placement;
 
     IdleShardRepair(RosterTracker roster, ReplicaStore replicaStore) {
 
@@ -31,8 +31,8 @@ final class IdleShardRepair {
 
     /** Called periodically to resolve the next batch. */
     void check(ShardFinder finder) {
-        if (!roster.roster().stores().equals(stores)) {
-            stores = roster.roster().stores();
+        if (roster.placement() != placement) {
+            placement = roster.placement();
             remaining.clear();
             replicaStore.shards().stream()
                     .filter(each -> !each.isForSingletons())

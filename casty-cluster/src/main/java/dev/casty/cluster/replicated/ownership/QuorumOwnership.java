@@ -6,6 +6,7 @@ import dev.casty.cluster.ownership.OwnedShardTable;
 import dev.casty.cluster.ownership.OwnershipContext;
 import dev.casty.cluster.ownership.OwnershipProtocol;
 import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.ServiceGap;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardFinder;
 import dev.casty.cluster.ownership.ShardLifecycle;
@@ -18,8 +19,10 @@ import dev.casty.cluster.replicated.quorum.ReplicationMessage;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.inspect.ClusterReport.Replica;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +45,7 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     private final ReplicaDrain drain;
     private final IdleShardRepair idle;
     private final UnderReplicationMonitor missing;
+    private final ZoneMajorityMonitor zones;
     private final ReplicationLagTracker progress;
     private volatile boolean storesUnavailableShards;
 
@@ -58,6 +62,7 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
         drain = new ReplicaDrain(shards, store);
         idle = new IdleShardRepair(shards.roster(), store);
         missing = new UnderReplicationMonitor(store, context.network(), LOG);
+        zones = new ZoneMajorityMonitor(shards.roster(), context.loop());
         progress = new ReplicationLagTracker(context.network());
     }
 
@@ -210,8 +215,30 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     @Override
     public void updateStatus(Set<Shard> unavailable) {
         missing.check(table.all());
+        zones.check(table.all().values());
         storesUnavailableShards = unavailable.stream().anyMatch(each -> store.size(each) > 0);
         progress.update(table.all());
+    }
+
+    /** Returns the warning that one zone holds a majority of a shard. Thread-safe. */
+    public Optional<ServiceGap> zoneWarning() {
+        return zones.warning();
+    }
+
+    /** Reports whether this node should hold a replica of a shard, or may still do so because it has yet to move. */
+    public CompletionStage<Boolean> holds(Shard shard) {
+        var result = new CompletableFuture<Boolean>();
+        if (shards.roster().placementOf(shard).contains(context.self())) {
+            result.complete(true);
+        } else {
+            context.registers()
+                    .read(
+                            ShardAssignment.register(shard),
+                            register -> result.complete(register == null
+                                    || !ReplicaCleanup.hasMovedAway(
+                                            shard, ShardAssignment.of(register), context.self(), store)));
+        }
+        return result;
     }
 
     public ReplicationReport report() {

@@ -62,7 +62,7 @@ final class ReplicaCleanup {
                 problem.complete("the coordination store did not answer");
                 return;
             }
-            if (hasMovedAway(shard, ShardAssignment.of(register))) {
+            if (hasMovedAway(shard, ShardAssignment.of(register), context.self(), store)) {
                 store.dropAll(shard);
             }
             checkNextShard();
@@ -70,12 +70,12 @@ final class ReplicaCleanup {
     }
 
     /** A store that has promised a later epoch may be a replica again. */
-    private boolean hasMovedAway(Shard shard, ShardAssignment assignment) {
+    static boolean hasMovedAway(Shard shard, ShardAssignment assignment, long self, ReplicaStore store) {
         return assignment.epoch() > 0
                 && assignment.opened()
                 && store.epoch(shard) <= assignment.epoch()
-                && assignment.owner() != context.self()
-                && !assignment.replicas().contains(context.self());
+                && assignment.owner() != self
+                && !assignment.replicas().contains(self);
     }
 
     private void awaitReplicas(int polls) {

@@ -81,10 +81,11 @@ final class ReplicaPlacement {
      */
     private List<Long> targetReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
         var target = new LinkedHashSet<>(placement);
+        keepLiveReplicas(target, entry.assignment().replicas());
         if (!target.contains(self)) {
             // The owner must remain a replica until it has handed the shard over.
             if (target.size() == shard.replicas()) {
-                target.remove(placement.getLast());
+                target.removeLast();
             }
             target.add(self);
         }
@@ -96,6 +97,21 @@ final class ReplicaPlacement {
             }
         }
         return List.copyOf(target);
+    }
+
+    /** Postpones a move from a live store to one that is down, which would leave the shard with fewer live replicas. */
+    private void keepLiveReplicas(Set<Long> target, List<Long> current) {
+        for (long newcomer : List.copyOf(target)) {
+            if (!context.isAlive(newcomer) && !current.contains(newcomer)) {
+                current.stream()
+                        .filter(each -> !target.contains(each) && context.isAlive(each) && roster.contains(each))
+                        .findFirst()
+                        .ifPresent(kept -> {
+                            target.remove(newcomer);
+                            target.add(kept);
+                        });
+            }
+        }
     }
 
     private void reconfigure(OwnedShard owned, List<Long> replicas) {

@@ -31,6 +31,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.WakeTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +54,7 @@ class QuorumOwnershipTest {
     /** The stores that respond. */
     private final Map<Long, BackupReplica> backups = new HashMap<>();
 
+    private final Set<Long> live = new HashSet<>(ROSTER);
     private final List<String> outcomes = new ArrayList<>();
     private QuorumOwnership protocol;
     private ShardLifecycle owned;
@@ -94,7 +96,7 @@ class QuorumOwnershipTest {
     void begin() {
         var authority = new RegisterClient(new ImmediateAuthority(), loop);
         var settings = new OwnershipSettings(SECOND, SECOND, 60 * SECOND, SECOND);
-        var network = new FakeStoreNetwork(Set.copyOf(ROSTER), Set.of());
+        var network = new FakeStoreNetwork(live, Set.of());
         var context = new OwnershipContext(
                 SELF, authority, loop, settings, network, new NoOpCallbacks(), new StartupHold(false));
         protocol = new QuorumOwnership(context, newStore(), StoreGeneration.NONE, new Backups());
@@ -185,6 +187,24 @@ class QuorumOwnershipTest {
 
         assertThat(owned.table().epoch(SHARD)).as("it has tried others").isEqualTo(2);
         assertThat(owned.table().ownershipToken(SHARD)).isNull();
+    }
+
+    @Test
+    void aReplicaOnALiveStoreOfTheRosterDoesNotMoveToAStoreThatIsDown() {
+        answering(2);
+        take();
+        advance(1);
+        owned.roster().bootstrapped(List.of(SELF, 2L, 3L, 4L));
+        owned.roster().tryRefresh(succeeded -> {});
+        advance(1);
+        live.addAll(FIRST_REPLICAS);
+        var placement = List.of(SELF, 2L, 4L);
+
+        live.remove(4L);
+        assertThat(protocol.moveStates(owned.table().get(SHARD), placement)).isFalse();
+
+        live.add(4L);
+        assertThat(protocol.moveStates(owned.table().get(SHARD), placement)).isTrue();
     }
 
     @Test
