@@ -188,7 +188,6 @@ class ArchitectureTest {
                             "storage",
                             "transport",
                             "view",
-                            "wakeup",
                             "wire")),
             // The conversions and repairs of stopped clusters.
             entry(

@@ -1,6 +1,7 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.runtime.storage.StableHash;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,6 +143,9 @@ public final class Directory {
     /** Returns the registrations in the buckets whose checksums differ from the given ones. */
     List<Registration> differingFrom(long[] others, boolean all) {
         var own = all ? sums : boundSums;
+        if (Arrays.equals(own, others)) {
+            return List.of(); // the usual case, which must not scan all entries on the event loop
+        }
         return registrations.values().stream()
                 .filter(each -> all || each.encoded().bound())
                 .filter(each -> own[bucketOf(each.name())] != others[bucketOf(each.name())])

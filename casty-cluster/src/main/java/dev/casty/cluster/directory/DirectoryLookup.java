@@ -286,6 +286,9 @@ public final class DirectoryLookup implements ActorLocator {
     private Resolution lookUp(String name, String type, @Nullable SpawnRequest request) {
         var registered = directory.find(name).orElse(null);
         if (registered != null && registered.state() != Registration.State.GONE) {
+            if (registrar.isBeingDeleted(registered)) {
+                return new Later();
+            }
             if (!registered.encoded().type().equals(type)) {
                 return new Refused(() -> new UnknownTypeException("the name '" + name + "' belongs to a "
                         + registered.encoded().type() + ", not a " + type + ": choose another name"));

@@ -5,6 +5,7 @@ import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ActorPaths;
+import dev.casty.cluster.routing.BoundDeletions;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.TargetContext;
@@ -25,9 +26,12 @@ import org.jspecify.annotations.Nullable;
  * <p>It notifies the nodes that need the entry, persists the entries of bound actors, stops a local actor that has been
  * superseded, and redirects local senders to the new host. Confined to the event loop.
  */
-public final class Registrar {
+public final class Registrar implements BoundDeletions {
     /** How long an actor is not recreated after a peer reports it on a node that seems dead from here. */
     private static final long DOUBT_NANOS = 3_000_000_000L;
+
+    /** How long lookups wait for a deleted actor's entry to be removed, in case its host fails first. */
+    private static final long DELETION_NANOS = 3_000_000_000L;
 
     private final Peer self;
     private final Loop loop;
@@ -40,10 +44,15 @@ public final class Registrar {
     private final NamedTargets targets;
     /** The names reported on seemingly dead nodes, and when. */
     private final Map<String, Long> doubtful = new HashMap<>();
+    /** The bound actors whose deletion has been announced. */
+    private final Map<String, Deletion> deletions = new HashMap<>();
     /** Null without a journal. */
     private @Nullable BoundRegistrations bindings;
 
     private @Nullable OpenJournal journal;
+
+    /** The last version of a deleted actor's entry, and when its deletion was announced. */
+    private record Deletion(long version, long since) {}
 
     Registrar(
             TargetContext context,
@@ -120,7 +129,7 @@ public final class Registrar {
 
     private void replace(Registration registration, EncodedSpec wanted, @Nullable ActorSpec<?> given) {
         var encoded = registration.encoded().replacedBy(wanted);
-        if (!encoded.equals(registration.encoded())) {
+        if (!encoded.equals(registration.encoded()) || isBeingDeleted(registration)) {
             registration = registration.with(encoded).next(self, Registration.State.ACTIVE);
             register(registration);
         }
@@ -168,9 +177,41 @@ public final class Registrar {
 
     /** Applies and publishes a registration created by this node. */
     void register(Registration registration) {
-        if (apply(registration) && !registration.encoded().bound()) {
-            publisher.notifyHomes(registration);
+        boolean isAwaited = registration.host().equals(self) && deletions.remove(registration.name()) != null;
+        if (!apply(registration)) {
+            return;
         }
+        if (!registration.encoded().bound()) {
+            publisher.notifyHomes(registration);
+        } else if (isAwaited) {
+            view.others().forEach(each -> publisher.sendTo(each, registration)); // gossip may miss a node
+        }
+    }
+
+    @Override
+    public long beginDeletion(String name) {
+        long version = directory
+                .find(name)
+                .filter(each -> isHere(each) && each.encoded().bound() && !cells.isActive(name))
+                .map(Registration::version)
+                .orElse(0L);
+        if (version != 0) {
+            onDeletion(name, version);
+        }
+        return version;
+    }
+
+    @Override
+    public void onDeletion(String name, long version) {
+        deletions.put(name, new Deletion(version, loop.nanoTime()));
+    }
+
+    /** Returns whether an entry is outdated, because its actor has deleted its state. */
+    boolean isBeingDeleted(Registration registration) {
+        var deletion = deletions.get(registration.name());
+        return deletion != null
+                && registration.version() <= deletion.version()
+                && loop.nanoTime() - deletion.since() <= DELETION_NANOS;
     }
 
     /** Applies a local or remote registration. Returns false if it is outdated. */
@@ -246,5 +287,6 @@ public final class Registrar {
         long now = loop.nanoTime();
         directory.expireTombstones(view.mayAnyReturn() ? returnNanos : Math.min(returnNanos, spreadNanos), now);
         doubtful.values().removeIf(since -> now - since > DOUBT_NANOS);
+        deletions.values().removeIf(each -> now - each.since() > DELETION_NANOS);
     }
 }

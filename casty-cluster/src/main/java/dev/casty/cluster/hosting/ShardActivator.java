@@ -31,15 +31,23 @@ import java.util.function.Supplier;
 public final class ShardActivator {
     private final ShardedActors actors;
     private final ScopeCheck scopes;
+    private final RouteHolders holders;
     private final Loop loop;
     private final NodeAddress self;
     private final int maxEntryBytes;
     /** The callers that wait for each activation in progress, by actor key. */
     private final Map<String, List<Waiter>> inProgress = new HashMap<>();
 
-    public ShardActivator(ShardedActors actors, ScopeCheck scopes, Loop loop, NodeAddress self, int maxEntryBytes) {
+    public ShardActivator(
+            ShardedActors actors,
+            ScopeCheck scopes,
+            RouteHolders holders,
+            Loop loop,
+            NodeAddress self,
+            int maxEntryBytes) {
         this.actors = actors;
         this.scopes = scopes;
+        this.holders = holders;
         this.loop = loop;
         this.self = self;
         this.maxEntryBytes = maxEntryBytes;
@@ -107,6 +115,9 @@ public final class ShardActivator {
     private void create(ShardAccess shard, ActivationRequest request, long sequence, EncodedSpec requested) {
         var key = request.key();
         var creation = ShardedEntry.creation(requested);
+        if (!request.isImplicit()) {
+            holders.onCreated(shard.shard(), key);
+        }
         // With ONE, the local replica is what makes this node the actor's owner. A shared journal eventually
         // forgets a deleted key, and would then reject the deferred entry's sequence number.
         boolean canDefer =

@@ -49,6 +49,7 @@ public final class ShardedActorLocator implements ActorLocator {
     private final long storageId;
     private final PeerStorages storages;
     private final OwnerHints hints;
+    private final RouteHolders holders;
     private final Function<ShardedName, HostingStrategy> strategies;
     private final ActorLookups<Long> searches;
 
@@ -58,11 +59,13 @@ public final class ShardedActorLocator implements ActorLocator {
             TargetContext context,
             PeerStorages storages,
             OwnerHints hints,
+            RouteHolders holders,
             Function<ShardedName, HostingStrategy> strategies) {
         this.context = context;
         this.storageId = storageId;
         this.storages = storages;
         this.hints = hints;
+        this.holders = holders;
         this.strategies = strategies;
         searches = new ActorLookups<>(context, context.handoverNanos(), this::locate);
     }
@@ -192,19 +195,24 @@ public final class ShardedActorLocator implements ActorLocator {
         var type = Primitives.readString(item, EncodedSpec.MAX_TYPE_BYTES);
         int specKind = Primitives.readByte(item);
         var encoded = specKind == NO_SPEC ? null : EncodedSpec.read(item);
-        activate(
-                new ActivationRequest(key, type, encoded, null, specKind == IMPLICIT_SPEC),
-                outcome -> from.send(out -> {
-                    Primitives.writeVarint(out.writeByte(ItemKind.ACTIVATED), requestId);
-                    switch (outcome) {
-                        case Outcome.Running(var cell) -> out.writeByte(RUNNING).writeBoolean(acceptsByKey(cell));
-                        case Outcome.Refused(var reason) -> FailureCodec.write(out.writeByte(REFUSED), reason.get());
-                        case Outcome.RetryLater(var reason) ->
-                            Primitives.writeString(out.writeByte(RETRY_LATER), reason);
-                        case Outcome.Redirect(long owner) ->
-                            out.writeByte(REDIRECT).writeLong(owner);
-                    }
-                }));
+        activate(new ActivationRequest(key, type, encoded, null, specKind == IMPLICIT_SPEC), outcome -> {
+            if (outcome instanceof Outcome.Running(var cell)) {
+                holders.onLocated(key, cell.isKeyed(), from.peer(), specKind == SPEC);
+            }
+            respond(from, requestId, outcome);
+        });
+    }
+
+    private void respond(PeerLink to, long requestId, Outcome outcome) {
+        to.send(out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.ACTIVATED), requestId);
+            switch (outcome) {
+                case Outcome.Running(var cell) -> out.writeByte(RUNNING).writeBoolean(acceptsByKey(cell));
+                case Outcome.Refused(var reason) -> FailureCodec.write(out.writeByte(REFUSED), reason.get());
+                case Outcome.RetryLater(var reason) -> Primitives.writeString(out.writeByte(RETRY_LATER), reason);
+                case Outcome.Redirect(long owner) -> out.writeByte(REDIRECT).writeLong(owner);
+            }
+        });
     }
 
     /** Returns whether other nodes may send to the actors of this one's class and shard without locating them. */
@@ -234,6 +242,7 @@ public final class ShardedActorLocator implements ActorLocator {
     public void failed(Peer peer) {
         long other = storages.storageIdOf(peer);
         hints.removeOwner(other);
+        holders.onPeerDown(peer);
         searches.failed(other).forEach(each -> retry(each.target(), "its owner was declared dead"));
     }
 }

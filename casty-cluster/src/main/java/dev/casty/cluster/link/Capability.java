@@ -48,10 +48,18 @@ public enum Capability {
 
     /** Rejects the changes of read-only messages. */
     READ_ONLY_MESSAGES("read-only-messages"),
+
     /** Places shards by the zones and journals that the nodes have declared, with a bound on each node's load. */
     BALANCED_PLACEMENT("balanced-placement"),
+
     /** Pauses and copies its journal for a backup. */
-    BACKUP("backup");
+    BACKUP("backup"),
+
+    /** Reports in which scopes it stores each kind of name, and announces every addition. */
+    SCOPE_SUMMARIES("scope-summaries"),
+
+    /** Acknowledges the notice that an actor is stopping, and needs it only if it may have a route to that actor. */
+    STOP_NOTICES("stop-notices");
 
     private final String wireName;
 

@@ -69,6 +69,11 @@ public final class Negotiation {
         return known != null && known.has(feature);
     }
 
+    /** Returns whether any peer has ever announced a version that lacks a feature. */
+    public boolean hasMetOlderVersion() {
+        return hasMetOlderVersion;
+    }
+
     /** Returns the addresses of the members that have announced a version without a feature. */
     public List<NodeAddress> lacking(Capability feature, List<Peer> members) {
         return !hasMetOlderVersion

@@ -367,7 +367,7 @@ public final class PeerLink implements ReliableSession.Effects {
 
     @Override
     public void received(ByteBuf chunk) {
-        local.deliverBatch(() -> reassembly.add(chunk, item -> links.listener.received(this, item)));
+        local.deliverBatch(() -> reassembly.add(chunk, item -> links.received(this, item)));
     }
 
     @Override

@@ -32,6 +32,9 @@ public final class PeerLinks {
     final Listener listener;
     private final Negotiation negotiation;
     private final PeerRequests requests = new PeerRequests(this);
+    /** Written only by the event loop. */
+    private final AtomicLong receivedItems = new AtomicLong();
+
     private final AtomicLong lastSession = new AtomicLong();
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
@@ -74,6 +77,16 @@ public final class PeerLinks {
 
     public PeerRequests requests() {
         return requests;
+    }
+
+    void received(PeerLink from, ByteBuf item) {
+        receivedItems.setOpaque(receivedItems.getPlain() + 1);
+        listener.received(from, item);
+    }
+
+    /** Returns the number of items that have arrived from all peers. Thread-safe. */
+    public long receivedItems() {
+        return receivedItems.getOpaque();
     }
 
     long nextSession() {

@@ -25,7 +25,7 @@ public final class PeerRequests {
     private static final int MAX_REASON_CHARS = 1_000;
 
     private final PeerLinks links;
-    private final Map<RequestKind, Service> services = new ConcurrentHashMap<>();
+    private final Map<RequestKind, PeerService> services = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
 
     /** Sorted, so that the requests to a dead peer fail in the order in which they were sent. */
@@ -40,6 +40,11 @@ public final class PeerRequests {
          * @param request untrusted input, valid only during the call
          */
         CompletionStage<Consumer<ByteBuf>> answer(ByteBuf request);
+    }
+
+    /** Like {@link Service}, for requests whose sender matters. */
+    public interface PeerService {
+        CompletionStage<Consumer<ByteBuf>> answer(Peer from, ByteBuf request);
     }
 
     private record Pending<T>(Peer peer, Function<ByteBuf, T> reader, CompletableFuture<T> response) {
@@ -58,6 +63,11 @@ public final class PeerRequests {
 
     /** Sets the service for a kind of request, replacing any earlier one. */
     public void serve(RequestKind kind, Service service) {
+        serve(kind, (from, request) -> service.answer(request));
+    }
+
+    /** Like {@link #serve(RequestKind, Service)}. */
+    public void serve(RequestKind kind, PeerService service) {
         services.put(kind, service);
     }
 
@@ -108,7 +118,7 @@ public final class PeerRequests {
             refuse(from, format, header.id(), "it does not answer such requests");
             return;
         }
-        var unused = service.answer(item)
+        var unused = service.answer(from.peer(), item)
                 .thenApply(body -> encode(format, header.id(), body))
                 .whenComplete((response, failure) -> {
                     if (failure == null) {

@@ -10,7 +10,9 @@ public enum RequestKind {
     OTHER_SCOPE(4, Capability.SCOPE_QUERIES),
     TRANSACTION(5, Capability.TRANSACTIONS),
     SPAWNING(6, Capability.PENDING_SPAWNS),
-    BACKUP(7, Capability.BACKUP);
+    BACKUP(7, Capability.BACKUP),
+    SCOPES(8, Capability.SCOPE_SUMMARIES),
+    STOP_NOTICE(9, Capability.STOP_NOTICES);
 
     final int code;
     final Capability capability;

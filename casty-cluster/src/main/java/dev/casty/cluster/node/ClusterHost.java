@@ -58,7 +58,11 @@ record ClusterHost(
             return wiring.sharding.actors().journal();
         }
         // In a shared journal, the state of a node-local actor could not be attributed to its node.
-        return wiring.mode.sharesJournal() ? null : own;
+        if (wiring.mode.sharesJournal() || own == null) {
+            return null;
+        }
+        wiring.onStoring(path);
+        return own;
     }
 
     @Override
@@ -97,19 +101,18 @@ record ClusterHost(
         cell.retire(targetOf(cell));
     }
 
-    /** The other nodes forget their routes, so that their next spawn of the name reaches its owner. */
     @Override
     public void leavesTombstone(HostedActor cell) {
         if (ActorPaths.isClustered(cell)) {
-            wiring.sharding.invalidateRoutes(ActorPaths.nameOf(cell));
+            wiring.targets.announceDeletionToOlderNodes(ActorPaths.nameOf(cell));
         }
     }
 
-    /** Spawns on other nodes must reach the owner again. A keyed actor needs none, and the directory covers the rest. */
+    /** Spawns on other nodes must reach the owner again, from the moment that the actor's reply is released. */
     @Override
     public void stopping(HostedActor cell) {
-        if (!wiring.isClosing() && ActorPaths.isClustered(cell) && !cell.isKeyed() && ShardedName.isKey(cell.path())) {
-            wiring.targets.announceStop(ActorPaths.nameOf(cell));
+        if (!wiring.isClosing() && ActorPaths.isClustered(cell)) {
+            wiring.stops.await(cell, wiring.stops.announce(cell));
         }
     }
 
@@ -122,9 +125,8 @@ record ClusterHost(
         if (wiring.isLeaving() && !isSharded) {
             return;
         }
-        if (!cell.hasPassivated() && !cell.hasMoved()) {
-            stopping(cell); // Supervision stops an actor without a request.
-        }
+        // Supervision stops an actor without a request, and a stop from another thread has not waited.
+        var announcement = cell.hasPassivated() || cell.hasMoved() ? null : wiring.stops.announce(cell);
         boolean leavesState = !isSharded && cell.leavesState();
         wiring.loop.execute(() -> {
             handovers.stopped(cell);
@@ -134,6 +136,9 @@ record ClusterHost(
                 wiring.directory.registrar().stopped(cell, leavesState);
             }
         });
+        if (announcement != null) {
+            wiring.stops.await(cell, announcement); // before the watchers are notified
+        }
     }
 
     /** The journal keys of actors without a shard contain their names; all other keys belong to sharded actors. */

@@ -189,6 +189,11 @@ public final class ClusterNode {
         return wiring.links.all().size();
     }
 
+    /** Returns how many protocol messages this node has received over its links. */
+    public long receivedItems() {
+        return wiring.links.receivedItems();
+    }
+
     /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
     public int knownActors() {
         return wiring.directory.registrar().size() + wiring.sharding.actors().knownCount();

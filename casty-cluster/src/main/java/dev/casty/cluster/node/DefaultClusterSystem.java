@@ -292,6 +292,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
         var scoped = scopes.withImpliedScope(Objects.requireNonNull(spec, "spec"));
         if (scoped.scope() == null) {
+            if (spec.durable()) {
+                wiring.sharding.scopes().beforeLocalSpawn("/" + name);
+            }
             return node.local().actor(name, spec);
         }
         node.local().checkName(name);

@@ -61,7 +61,10 @@ record ItemDispatcher(
             case ItemKind.REGISTERED -> directory.registrar().onRegistration(from, item);
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
             case ItemKind.CAPABILITIES -> links.negotiation().onCapabilities(from, item);
-            case ItemKind.STORE -> sharding.network().onAnnouncement(from, item);
+            case ItemKind.STORE -> {
+                sharding.network().onAnnouncement(from, item);
+                sharding.scopes().exchangeWith(from.peer());
+            }
             case ItemKind.REPLICATION, ItemKind.VERSION ->
                 sharding.storage().peers().onItem(kind, from, item);
             case ItemKind.FRAGMENT ->

@@ -39,8 +39,10 @@ import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.routing.RouteOrder;
 import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.sharding.ScopeExchange;
 import dev.casty.cluster.sharding.ShardContext;
 import dev.casty.cluster.sharding.ShardServices;
+import dev.casty.cluster.sharding.StopAnnouncer;
 import dev.casty.cluster.transport.JournalKind;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
@@ -88,6 +90,7 @@ final class NodeComponents {
     final NamedTargets targets;
     final DirectoryServices directory;
     final ShardServices sharding;
+    final StopAnnouncer stops;
     final PeerDiscovery discovery;
     final MixedVersions versions;
     final InspectionRequests inspection;
@@ -96,6 +99,9 @@ final class NodeComponents {
     final NodeShards shards;
     final DistributedDeadlockDetector deadlocks;
     final ItemDispatcher items;
+    /** Null until the sharded actors' components exist. A reminder may reactivate a local actor before that. */
+    private volatile @Nullable ScopeExchange scopes;
+
     private volatile SeedStatus seeds;
     private volatile List<NodeAddress> contactAddresses = List.of();
     final ConnectFailureLog connectFailures;
@@ -209,6 +215,11 @@ final class NodeComponents {
                 this::isClosing,
                 new StartupHold(localConfig.holdsBackgroundWork()));
         sharding = mode.createStorage(shardContext).services();
+        scopes = sharding.scopes();
+        if (journal != null) {
+            sharding.recoverScopes(journal);
+        }
+        stops = new StopAnnouncer(shardContext, sharding.holders(), directory.registrar());
         shards = new NodeShards(sharding, loop);
         discovery = switch (mode) {
             case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
@@ -253,6 +264,14 @@ final class NodeComponents {
 
     private void checkScope(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done) {
         sharding.scopeCheck().check(path, wanted, done);
+    }
+
+    /** Records that an actor without a shard uses this node's journal. Thread-safe. */
+    void onStoring(String path) {
+        var exchange = scopes;
+        if (exchange != null) {
+            exchange.onStoring(path);
+        }
     }
 
     private void locate(NamedTarget target) {

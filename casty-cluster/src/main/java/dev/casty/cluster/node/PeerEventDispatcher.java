@@ -122,6 +122,7 @@ record PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> lis
     private void onPeerUp(Peer peer) {
         wiring.links.to(peer).recover();
         wiring.sharding.network().onPeerUp(peer);
+        wiring.sharding.scopes().onPeerUp(peer);
         wiring.directory.handoff().appeared(peer);
     }
 
@@ -147,6 +148,7 @@ record PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> lis
         wiring.links.requests().failed(peer);
         wiring.sharding.storage().peers().onLinkLost(peer);
         wiring.sharding.locator().failed(peer);
+        wiring.sharding.scopes().onPeerDown(peer);
         wiring.sharding.network().onPeerDead(peer);
     }
 

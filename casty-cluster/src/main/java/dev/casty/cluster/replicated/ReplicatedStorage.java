@@ -147,7 +147,7 @@ public final class ReplicatedStorage implements ShardStorage {
     }
 
     private void beforeWrite(String key, long wakeMillis) {
-        services.waker().onStateChanged(key, wakeMillis);
+        services.beforeStoring(key, wakeMillis);
         if (!hasJournal) {
             memoryReplicas.onWrite(key);
         }

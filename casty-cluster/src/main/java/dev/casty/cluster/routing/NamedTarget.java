@@ -48,6 +48,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     /** Whether the search in progress carries a spec. Confined to the loop. */
     private boolean isSearchForSpawn;
+    /** Whether that spec comes from a spawn, so that the owner will announce a deletion. Confined to the loop. */
+    private boolean isSearchExplicit;
     /** Whether the actor's owner has seen a spawn from this node since the route was opened, and since the last stop. */
     private volatile boolean hasPassedSpawn;
 
@@ -280,6 +282,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     ActorSpec<?> startSearch() {
         var given = pendingSpec();
         isSearchForSpawn = given != null;
+        isSearchExplicit = isSearchForSpawn && isSpawnPending();
         return given;
     }
 
@@ -289,7 +292,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
             locate(); // The actor was spawned while the search was in progress.
             return;
         }
-        hasPassedSpawn = isSearchForSpawn;
+        hasPassedSpawn = isSearchExplicit;
         spec = null;
         unreportedSpec = null;
         notifyShard(location);

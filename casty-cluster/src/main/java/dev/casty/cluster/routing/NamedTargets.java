@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,18 +197,28 @@ public final class NamedTargets {
 
     // ---- location updates: on the loop
 
-    /** Notifies a node that an actor exists on no node. Earlier versions ignore the flag after the name. */
-    public static void sendNotFound(PeerLink to, String name) {
-        sendNotHere(to, name, DELETED);
+    /**
+     * Notifies the nodes without {@link Capability#STOP_NOTICES} that an actor exists on no node. Sends on the calling
+     * thread, because the deleting handler's reply could overtake a task on the loop. Thread-safe.
+     */
+    public void announceDeletionToOlderNodes(String name) {
+        olderNodes().forEach(each -> sendNotHere(each, name, DELETED));
     }
 
-    /** Notifies the other nodes that an actor is stopping. They keep their routes, on which a watch learns of the stop. Thread-safe. */
-    public void announceStop(String name) {
-        context.links().all().stream()
+    /** Like {@link #announceDeletionToOlderNodes}, for an actor that is stopping. */
+    public void announceStopToOlderNodes(String name) {
+        olderNodes()
                 .filter(each -> each.supports(Capability.PENDING_SPAWNS))
                 .forEach(each -> sendNotHere(each, name, STOPPED));
     }
 
+    private Stream<PeerLink> olderNodes() {
+        return context.links().negotiation().hasMetOlderVersion()
+                ? context.links().all().stream().filter(each -> each.lacks(Capability.STOP_NOTICES))
+                : Stream.empty();
+    }
+
+    /** The earliest versions ignore the reason. */
     private static void sendNotHere(PeerLink to, String name, int reason) {
         to.sendWithoutBlocking(out -> {
             Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name);
@@ -215,7 +226,7 @@ public final class NamedTargets {
         });
     }
 
-    /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sendNotFound no node does}. */
+    /** Handles a node's notice that it doesn't host an actor, or an older node's notice of a stop or a deletion. */
     public void onNotHere(PeerLink from, ByteBuf item) {
         var name = Primitives.readString(item, ActorAddress.MAX_NAME_BYTES);
         int reason = item.isReadable() ? item.readByte() : 0;
@@ -230,6 +241,25 @@ public final class NamedTargets {
             target.moved(null);
         } else if (target != null) {
             target.invalidate(from);
+        }
+    }
+
+    /** Handles a host's notice of a stop. Unless the actor is deleted, its route stays, on which a watch learns of the stop. */
+    public void onStopNotice(Peer from, StopNotice notice) {
+        var shard = shardOf(notice.name());
+        if (shard != null && notice.coversShard()) {
+            shard.targets().forEach(each -> {
+                if (!each.isKeyed() && each.route().location() instanceof PeerLink) {
+                    each.moved(from);
+                }
+            });
+        }
+        var target = cacheOf(shard).existing(notice.name());
+        if (target != null) {
+            target.stopped();
+            if (notice.isDeletion()) {
+                target.moved(null);
+            }
         }
     }
 

@@ -18,19 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents a durable actor from starting with empty state when its name has a state in another scope, by asking all
- * nodes first. A node that does not respond is waited for once, and then skipped until it responds. Confined to the
- * event loop.
+ * Prevents a durable actor from starting with empty state when its name has a state in another scope. It asks all nodes
+ * first, unless the {@link ScopeExchange} rules out such a state. A node that does not respond is waited for once, and
+ * then skipped until it responds. Confined to the event loop.
  */
 public final class ScopeConflictCheck implements ScopeCheck {
-    private static final long TIMEOUT_NANOS = 2_000_000_000;
+    static final long TIMEOUT_NANOS = 2_000_000_000;
 
     private final LocalScopeLookup localStates;
+    private final BiConsumer<String, Consumer<Boolean>> isLocalLookupEnough;
     private final PeerLinks links;
     private final MembershipView view;
     private final Loop loop;
@@ -43,7 +45,11 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private final Map<Long, PendingQuery> queries = new HashMap<>();
     private long lastRequestId;
 
-    ScopeConflictCheck(LocalScopeLookup localStates, ShardContext context) {
+    ScopeConflictCheck(
+            LocalScopeLookup localStates,
+            BiConsumer<String, Consumer<Boolean>> isLocalLookupEnough,
+            ShardContext context) {
+        this.isLocalLookupEnough = isLocalLookupEnough;
         this.localStates = localStates;
         links = context.links();
         view = context.view();
@@ -64,15 +70,15 @@ public final class ScopeConflictCheck implements ScopeCheck {
             done.accept(null); // the actor is not durable
             return;
         }
-        queryAll(
-                path,
-                spec.type(),
-                found -> done.accept(found == null ? null : () -> refusal.of(path, found.path(), found.host())));
+        Consumer<@Nullable Conflict> callback =
+                found -> done.accept(found == null ? null : () -> refusal.of(path, found.path(), found.host()));
+        isLocalLookupEnough.accept(
+                path, isEnough -> query(isEnough ? List.of() : view.others(), path, spec.type(), callback));
     }
 
-    private void queryAll(String path, String type, Consumer<@Nullable Conflict> callback) {
+    private void query(List<Peer> others, String path, String type, Consumer<@Nullable Conflict> callback) {
         long requestId = ++lastRequestId;
-        var recipients = new HashSet<>(view.others());
+        var recipients = new HashSet<>(others);
         recipients.removeIf(each -> !links.negotiation().supports(each, Capability.SCOPE_QUERIES));
         recipients.removeAll(unresponsive);
         var peers = List.copyOf(recipients);

@@ -5,6 +5,7 @@ import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.OwnerHints;
 import dev.casty.cluster.hosting.ResidentActors;
+import dev.casty.cluster.hosting.RouteHolders;
 import dev.casty.cluster.hosting.ShardActivator;
 import dev.casty.cluster.hosting.ShardedActorLocator;
 import dev.casty.cluster.hosting.ShardedActors;
@@ -19,7 +20,7 @@ import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.ownership.StartupReadiness;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.wakeup.PendingWakeUps;
@@ -28,6 +29,7 @@ import dev.casty.cluster.wakeup.SingletonMonitor;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +48,9 @@ public final class ShardServices implements ResidentActors {
     private final ShardWaker waker;
     private final StateJournal actorJournal;
     private final ShardedActors actors;
+    private final ScopeExchange scopes;
     private final ScopeConflictCheck scopeCheck;
+    private final RouteHolders holders;
     private final ShardActivator activator;
     private final CoordinatedHosting coordinated;
     private final SingletonMonitor singletons;
@@ -83,13 +87,17 @@ public final class ShardServices implements ResidentActors {
         this.actorJournal = actorJournal.apply(this);
         actors = new ShardedActors(
                 routing, context.factory(), context.targets(), this::strategyOf, context.settings(), this.actorJournal);
-        scopeCheck = new ScopeConflictCheck(new LocalScopeLookup(this.actorJournal, privateJournal), context);
-        activator = new ShardActivator(actors, this::checkCreation, loop, self.address(), limits.maxMessageBytes());
+        scopes = new ScopeExchange(context);
+        scopeCheck = new ScopeConflictCheck(
+                new LocalScopeLookup(this.actorJournal, privateJournal), this::isLocalLookupEnough, context);
+        holders = new RouteHolders(this::epochOf, context.view()::others);
+        activator = new ShardActivator(
+                actors, this::checkCreation, holders, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
         coordinated = new CoordinatedHosting(self.address(), activator, hints, local, storage::unavailableReason);
         singletons = new SingletonMonitor(loop, coordinated, storage::findSingletonShards, context.closing());
         network = new ShardNetwork(context, storage, storages, coordinated, singletons);
-        locator = new ShardedActorLocator(storageId, routing, storages, hints, this::strategyOf);
+        locator = new ShardedActorLocator(storageId, routing, storages, hints, holders, this::strategyOf);
     }
 
     // ---- ownership
@@ -144,6 +152,29 @@ public final class ShardServices implements ResidentActors {
         }
     }
 
+    private void isLocalLookupEnough(String path, Consumer<Boolean> result) {
+        if (storage.sharesJournal()) {
+            result.accept(true); // every node would read the same journal
+        } else {
+            scopes.isOnlyScope(path, result);
+        }
+    }
+
+    private long epochOf(Shard shard) {
+        return coordinated.epoch(shard);
+    }
+
+    /** Learns in which scopes this node's own journal has states. Blocks, and must be called before the node starts. */
+    public void recoverScopes(OpenJournal journal) {
+        journal.keys().forEach(key -> scopes.recover(Objects.requireNonNullElse(storage.actorKeyOf(key), key)));
+    }
+
+    /** Called before each record of an actor's replica is written to this node's journal. */
+    public void beforeStoring(String key, long wakeMillis) {
+        scopes.onStoring(key);
+        waker.onStateChanged(key, wakeMillis);
+    }
+
     /** See {@link HostingStrategy#residence}. */
     public @Nullable Object residence(String key) {
         var name = ShardedName.parse(key);
@@ -177,19 +208,8 @@ public final class ShardServices implements ResidentActors {
     @Override
     public void onDeletion(String key) {
         if (!ShardedName.parse(key).isChild()) {
-            invalidateRoutes(key);
+            context.targets().announceDeletionToOlderNodes(key);
         }
-    }
-
-    /**
-     * Makes the other nodes forget where a deleted actor was. A spawn sends no spec to an actor whose location is
-     * known, so it would not create the next actor of that name. Sends on the calling thread, because the deleting
-     * handler's reply could overtake a task on the loop. Thread-safe.
-     */
-    public void invalidateRoutes(String name) {
-        context.view()
-                .others()
-                .forEach(each -> NamedTargets.sendNotFound(context.links().to(each), name));
     }
 
     /** Lets spawns send their spec again, so that they recreate an actor whose creation was lost. */
@@ -278,6 +298,14 @@ public final class ShardServices implements ResidentActors {
 
     public ScopeConflictCheck scopeCheck() {
         return scopeCheck;
+    }
+
+    public ScopeExchange scopes() {
+        return scopes;
+    }
+
+    public RouteHolders holders() {
+        return holders;
     }
 
     public ShardNetwork network() {

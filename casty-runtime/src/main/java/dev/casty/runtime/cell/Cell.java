@@ -491,7 +491,8 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return isRunning() || is(CellState.STARTING);
     }
 
-    boolean isOnOwnThread() {
+    @Override
+    public boolean isOnOwnThread() {
         return Runner.currentTask() == this;
     }
 

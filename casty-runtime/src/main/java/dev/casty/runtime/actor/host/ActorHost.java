@@ -24,7 +24,7 @@ public interface ActorHost {
     /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
     default void leavesTombstone(HostedActor actor) {}
 
-    /** Called on any thread when an actor is told to stop. If a handler does that, this precedes its reply. */
+    /** Called on any thread when an actor is told to stop. If a handler does that, this precedes its reply, and may block. */
     default void stopping(HostedActor actor) {}
 
     /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */

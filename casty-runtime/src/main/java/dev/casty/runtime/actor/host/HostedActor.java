@@ -37,6 +37,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Whether the actor has stopped permanently. */
     boolean isStopped();
 
+    /** Whether the calling thread is running a turn of this actor. */
+    boolean isOnOwnThread();
+
     /** Whether the actor is not running a turn, and has handled or forwarded everything in its mailbox. */
     boolean isIdle();
 

@@ -49,6 +49,7 @@ final class Coverage {
                 trace.all(Banked.class).stream().mapToLong(Banked::committed).sum());
         count("steps", trace.all(StepBegan.class).size());
         count("repairs", trace.all(Repaired.class).size());
+        count("respawns", trace.all(Observation.Respawned.class).size());
     }
 
     /** Counts the items of {@link StoredBytes}. */

@@ -1,14 +1,18 @@
 package dev.casty.tests.guarantees.execution;
 
 import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
+import dev.casty.tests.guarantees.trace.Observation.Respawned;
 import dev.casty.tests.guarantees.trace.Observation.StepBegan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /** Plays the actions of a program, and ends each fault and transaction when its time is up. */
 final class Timeline {
@@ -66,9 +70,9 @@ final class Timeline {
     private void perform(Action action) {
         switch (action) {
             case Action.Ask ask -> {
-                var node = application.node(ask.node());
-                var unused = application.ask(node, ask.actor(), application.worker(node, ask.actor()), ask.commands());
+                var unused = ask(ask.node(), ask.actor(), ask.commands());
             }
+            case Action.Respawn respawn -> respawn(respawn);
             case Action.AskOnce ask -> {
                 repetitions.add(application.once(ask));
                 repetitions.forEach(Runnable::run);
@@ -87,6 +91,33 @@ final class Timeline {
             case Action.Enqueue enqueue -> enqueue(enqueue);
         }
         application.pollOutbox();
+    }
+
+    private CompletableFuture<?> ask(int number, String actor, List<Command> commands) {
+        var node = application.node(number);
+        return application.ask(node, actor, application.worker(node, actor), commands);
+    }
+
+    /** Each request spawns the actors that it mentions. */
+    private void respawn(Action.Respawn respawn) {
+        var tell = new Command.Tell(Action.Respawn.ACTOR, List.of(new Command.Change()));
+        var watch = new Command.Watch(Action.Respawn.ACTOR, List.of());
+        advanceTo(Math.max(Program.REBALANCING_MILLIS, now()));
+        var unusedFirst = ask(respawn.node(), Action.Respawn.USER, List.of(tell));
+        advanceTo(now() + Action.Respawn.MILLIS);
+
+        var deletion = ask(respawn.deletingNode(), Action.Respawn.ACTOR, List.of(new Command.Delete()));
+        long end = now() + Action.Respawn.MILLIS;
+        while (!deletion.isDone() && now() < end) {
+            advanceTo(now() + 1);
+        }
+        var deleted = world.recorder().now();
+        boolean isAcknowledged = deletion.state() == Future.State.SUCCESS;
+        var unusedSecond = ask(respawn.node(), Action.Respawn.USER, List.of(watch, tell));
+        advanceTo(now() + Action.Respawn.MILLIS);
+        if (isAcknowledged) {
+            world.recorder().add(new Respawned(world.recorder().now(), deleted));
+        }
     }
 
     /** Lets a new cluster spread its shards first, because that moves actors. */

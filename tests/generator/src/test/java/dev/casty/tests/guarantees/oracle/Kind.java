@@ -80,6 +80,8 @@ public enum Kind {
     DELETED_STATE_RETURNS(8),
     /** A deleted actor was started although no spawn and no message was addressed to it. */
     DELETED_ACTOR_STARTS(8),
+    /** An actor that was spawned right after its deletion missed a message, or was reported as stopped. */
+    RESPAWN_MISSED(8),
 
     /** A delivery that was only for an existing actor gave its receiver a state. */
     RECEIVER_CREATED(8),

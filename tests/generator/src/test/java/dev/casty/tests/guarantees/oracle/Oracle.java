@@ -67,6 +67,7 @@ public final class Oracle {
         violations.addAll(new Repairs(history).check());
         violations.addAll(new Streams(history).check());
         violations.addAll(Lifecycle.check(history));
+        violations.addAll(Respawns.check(history));
         history.commits()
                 .incarnations()
                 .forEach(path -> violations.addAll(new ReminderTable(history, path, jitter).violations()));

@@ -65,6 +65,18 @@ public sealed interface Action {
         }
     }
 
+    /**
+     * Deletes an actor that is in use. As soon as that is acknowledged, spawns it again and passes its ref to another actor,
+     * which watches it and sends it a message. No other action involves these two actors.
+     */
+    record Respawn(int node, int deletingNode) implements Action {
+        public static final String ACTOR = "worker-5";
+        public static final String USER = "worker-6" + Program.KEYED;
+
+        /** The longest wait for each of its steps. */
+        public static final int MILLIS = 2_000;
+    }
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

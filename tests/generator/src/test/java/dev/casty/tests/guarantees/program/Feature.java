@@ -72,6 +72,8 @@ public enum Feature {
     SHOP,
     /** Concurrent transactions, asks and sagas on a few accounts. */
     BANK,
+    /** In a cluster, a spawn that immediately follows the deletion of its name. */
+    RESPAWN,
     /** Makes the program {@linkplain Program#isSerial serial}, which excludes most other features and faults. */
     SERIAL;
 

@@ -28,7 +28,8 @@ public final class Generator {
             Feature.DEPLOY,
             Feature.EVICTION,
             Feature.SHOP,
-            Feature.BANK);
+            Feature.BANK,
+            Feature.RESPAWN);
 
     private final Storage storage;
     private final Defaults defaults;
@@ -102,6 +103,7 @@ public final class Generator {
             case EVICTION -> EvictionGenerator.addTo(program);
             case SHOP -> TradeGenerator.addTo(program);
             case BANK -> ErrandGenerator.addTo(program, permittedFaults);
+            case RESPAWN -> RespawnGenerator.addTo(program);
             default -> throw new IllegalArgumentException(feature + " is not a layer");
         };
     }

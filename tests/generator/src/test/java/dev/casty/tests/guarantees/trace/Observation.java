@@ -76,6 +76,9 @@ public sealed interface Observation {
     /** The release that created a delivery declares this many attempts for it, instead of the default. */
     record Limited(Moment at, int effect, int attempts) implements Observation {}
 
+    /** A respawned actor has had the time to handle its message. Its deletion was acknowledged at the given moment. */
+    record Respawned(Moment at, Moment deleted) implements Observation {}
+
     /** How a handler ended. */
     enum Result {
         HANDLED,
