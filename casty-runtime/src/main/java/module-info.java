@@ -12,6 +12,7 @@ module dev.casty {
     requires static jdk.jfr;
 
     exports dev.casty;
+    exports dev.casty.backup;
     exports dev.casty.codec;
     exports dev.casty.health;
     exports dev.casty.inspect;
@@ -71,6 +72,8 @@ module dev.casty {
             dev.casty.cluster;
     exports dev.casty.runtime.durable.transaction to
             dev.casty.cluster;
+    exports dev.casty.runtime.storage.backup to
+            dev.casty.journal.tool;
     exports dev.casty.runtime.storage.commit to
             dev.casty.cluster,
             dev.casty.postgres,

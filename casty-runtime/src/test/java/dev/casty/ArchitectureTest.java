@@ -83,6 +83,7 @@ class ArchitectureTest {
             "dev.casty.runtime.actor.failure.ConstructorArgsCodec",
             "dev.casty.runtime.actor.host",
             "dev.casty.runtime.durable.layout",
+            "dev.casty.runtime.storage.backup.StoredBackup",
             "dev.casty.runtime.storage.commit",
             "dev.casty.runtime.storage.request",
             "dev.casty.runtime.storage.readmodel",

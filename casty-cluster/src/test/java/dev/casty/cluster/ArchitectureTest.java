@@ -130,6 +130,7 @@ class ArchitectureTest {
                             "link",
                             "membership",
                             "messaging",
+                            "replicated.quorum",
                             "replicated.versions",
                             "shard",
                             "transport")),

@@ -1,7 +1,9 @@
 package dev.casty.inspect;
 
+import dev.casty.backup.BackupResult;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +112,22 @@ public interface Operations {
      */
     default CompletableFuture<RepairResult> scrub() {
         throw new UnsupportedOperationException(getClass().getName() + " does not support scrubbing");
+    }
+
+    /**
+     * Backs up the file journal, or the file journals of all nodes, while the system runs. The backup is one consistent
+     * cut that contains everything that was acknowledged before this call. Commits pause for less than a second. This
+     * node collects all journals in a new subdirectory, and the other nodes write no files.
+     *
+     * <p>The future fails with an {@link UnsupportedOperationException} if a node has another kind of journal or an
+     * earlier version of Casty, or if the cluster has an external authority. It fails with a
+     * {@link dev.casty.journal.JournalException} if too few nodes respond, or if the files can't be written. A backup
+     * that fails or whose future is canceled is deleted, and it is safe to retry.
+     *
+     * @param directory an existing directory on this node
+     */
+    default CompletableFuture<BackupResult> backUp(Path directory) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support backups");
     }
 
     /**

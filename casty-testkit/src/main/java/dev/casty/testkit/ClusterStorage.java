@@ -2,6 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.journal.Journal;
+import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The disks and databases of a simulated cluster, and their backups. Nodes are identified by their numbers. */
@@ -33,15 +35,22 @@ final class ClusterStorage {
     /** The databases of the nodes that run on a copy. */
     private final Map<Integer, SimulatedDatabase> databaseCopies = new HashMap<>();
 
+    private IntFunction<Journal> journals = any -> new MemoryJournal();
+
     ClusterStorage(Kind kind, SimulationScheduler scheduler, SplittableRandom random) {
         this.kind = kind;
         this.scheduler = scheduler;
         database = kind == Kind.OWN_JOURNALS ? null : new SimulatedDatabase(scheduler, random.split());
     }
 
+    /** Sets the source of the journal on each new disk, by node. */
+    void useJournals(IntFunction<Journal> source) {
+        journals = source;
+    }
+
     /** Adds an empty disk for the next node. */
     void addDisk() {
-        disks.add(SimulatedDisk.empty(scheduler));
+        disks.add(new SimulatedDisk(scheduler, journals.apply(disks.size())));
     }
 
     SimulatedDisk disk(int node) {
@@ -62,7 +71,7 @@ final class ClusterStorage {
     }
 
     void erase(int node) {
-        disks.set(node, SimulatedDisk.empty(scheduler));
+        disks.set(node, new SimulatedDisk(scheduler, journals.apply(node)));
     }
 
     void backUp(int node) {

@@ -37,10 +37,6 @@ final class SimulatedDisk implements Journal {
         this.journal = journal;
     }
 
-    static SimulatedDisk empty(SimulationScheduler scheduler) {
-        return new SimulatedDisk(scheduler, new MemoryJournal());
-    }
-
     void setFull(boolean on) {
         full = on;
     }

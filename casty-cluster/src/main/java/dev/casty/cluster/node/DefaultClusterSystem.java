@@ -12,6 +12,7 @@ import dev.casty.cluster.IncompleteHandoverException;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
@@ -116,6 +117,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             }
             throw e;
         }
+        wiring.local.setBackupPeers(new NodeBackups(wiring, new MessageLimits(config.maxMessageBytes())));
         defaultFounders = new DefaultFounders(config, node, platform.callbacks());
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
         keyed = new ClusterKeyedActors(wiring, scopes, config.keyedScope(), platform);

@@ -2,6 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.cluster.link.PeerRequests;
 import dev.casty.cluster.link.RequestKind;
+import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.runtime.actor.host.PeerChannel;
@@ -16,7 +17,8 @@ import java.util.function.Function;
 final class RequestChannel implements PeerChannel {
     private final MembershipView view;
     private final PeerRequests requests;
-    private final TargetContext context;
+    private final String self;
+    private final MessageLimits limits;
     private final RequestKind kind;
 
     RequestChannel(
@@ -24,9 +26,20 @@ final class RequestChannel implements PeerChannel {
             TargetContext context,
             RequestKind kind,
             Function<byte[], CompletableFuture<byte[]>> service) {
+        this(view, context.links().requests(), context.local().name(), context.limits(), kind, service);
+    }
+
+    RequestChannel(
+            MembershipView view,
+            PeerRequests requests,
+            String self,
+            MessageLimits limits,
+            RequestKind kind,
+            Function<byte[], CompletableFuture<byte[]>> service) {
         this.view = view;
-        requests = context.links().requests();
-        this.context = context;
+        this.requests = requests;
+        this.self = self;
+        this.limits = limits;
         this.kind = kind;
         requests.serve(
                 kind, request -> service.apply(ByteBufUtil.getBytes(request)).thenApply(this::writerOf));
@@ -36,13 +49,13 @@ final class RequestChannel implements PeerChannel {
     public List<String> others() {
         return view.members().stream()
                 .map(MembershipView::idOf)
-                .filter(each -> !each.equals(context.local().name()))
+                .filter(each -> !each.equals(self))
                 .toList();
     }
 
     @Override
     public int maxBytes() {
-        return context.limits().maxMessageBytes();
+        return limits.maxMessageBytes();
     }
 
     @Override

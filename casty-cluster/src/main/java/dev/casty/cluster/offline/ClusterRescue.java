@@ -1,17 +1,11 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.replicated.journal.StaleJournalReset;
 import dev.casty.cluster.replicated.journal.StorageId;
-import dev.casty.cluster.replicated.paxos.Acceptor;
-import dev.casty.cluster.replicated.paxos.Reconfiguration;
 import dev.casty.cluster.replicated.paxos.VoterConfigStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.replicated.quorum.ReplicaHead;
-import dev.casty.cluster.replicated.quorum.ReplicaState;
-import dev.casty.cluster.shard.Baseline;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.VoterConfig;
@@ -37,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * has its own identity, so it rejects nodes of the old cluster that return.
  */
 final class ClusterRescue {
-    /** Far above any epoch that a lost node may have promised, because fencing tokens must never decrease. */
-    private static final long EPOCH_GAP = 1_000_000;
-
     private static final int MAX_LISTED = 20;
 
     private final List<OpenJournal> journals;
@@ -59,9 +50,9 @@ final class ClusterRescue {
      * @param heads the head of each replica, by the index of its journal
      * @param journalIndex the index of the journal with the newest replica
      */
-    private record Survivors(ReplicaState newest, Map<Integer, ReplicaHead> heads, int journalIndex) {
+    private record Survivors(ReplicaHead newest, Map<Integer, ReplicaHead> heads, int journalIndex) {
         Survivors merge(Survivors other) {
-            var newer = other.newest.head().compareTo(newest.head()) > 0 ? other : this;
+            var newer = other.newest.compareTo(newest) > 0 ? other : this;
             var all = new HashMap<>(heads);
             all.putAll(other.heads);
             return new Survivors(newer.newest, all, newer.journalIndex);
@@ -75,7 +66,7 @@ final class ClusterRescue {
                 .<Function<String, Stored>>map(each -> each::read)
                 .toList();
         stale = new StaleReplicaDetector(readers);
-        storageIds = readers.stream().map(StorageId::read).toList();
+        storageIds = readers.stream().map(StorageId::readUnlessStale).toList();
         voters = journals.stream()
                 .map(VoterConfigStore::readNewest)
                 .max(Comparator.comparingLong(VoterConfig::number))
@@ -142,10 +133,10 @@ final class ClusterRescue {
         var journal = journals.get(journalIndex);
         for (var key : journal.keys()) {
             if (key.startsWith(OfflineReplica.PREFIX)) {
-                var replica = OfflineReplica.read(journal.read(key).entries());
+                var head = OfflineReplica.read(journal.read(key).entries()).head();
                 actors.merge(
                         key.substring(OfflineReplica.PREFIX.length()),
-                        new Survivors(replica, Map.of(journalIndex, replica.head()), journalIndex),
+                        new Survivors(head, Map.of(journalIndex, head), journalIndex),
                         Survivors::merge);
             }
         }
@@ -168,12 +159,11 @@ final class ClusterRescue {
     private void collectNewest() {
         actors.forEach((key, survivors) -> {
             if (survivors.journalIndex() != 0) {
-                var entries = survivors.newest().entries();
-                var whole = OfflineReplica.entryOf(survivors.newest());
+                var stored = journals.get(survivors.journalIndex()).read(OfflineReplica.PREFIX + key);
                 write(
                         first,
                         OfflineReplica.PREFIX + key,
-                        entries.isEmpty() ? whole : ClusterStateForm.withWakeTime(whole, entries.getLast()));
+                        ClusterStateForm.entryOf(OfflineReplica.read(stored.entries())));
             }
         });
         requireWritten(first);
@@ -182,30 +172,17 @@ final class ClusterRescue {
     /** Makes the first journal's node the only founder, and the only holder of every shard. */
     private void makeSoleFounder(long storageId) {
         StaleJournalReset.deletePromises(first);
-        var next = new VoterConfig(voters.number() + 1, List.of(storageId), voters.targetSize(), List.of(storageId));
         var epochs = new TreeMap<Shard, Long>();
         actors.forEach((key, survivors) -> epochs.merge(
-                ShardedName.parse(key).shard(), survivors.newest().head().epoch(), Math::max));
-        epochs.forEach((shard, epoch) -> writeRegister(
-                storageId, ShardAssignment.register(shard), assignSolelyTo(epoch + EPOCH_GAP, storageId)));
-        writeRegister(storageId, Reconfiguration.REGISTER, Reconfiguration.settledValue(next));
-        write(first, VoterConfigStore.KEY, VoterConfigStore.entryOf(next));
-        write(first, StorageId.KEY, StorageId.entryOf(storageId));
+                ShardedName.parse(key).shard(), survivors.newest().epoch() + NewCluster.EPOCH_GAP, Math::max));
+        new NewCluster(storageId, voters).writeFounder(epochs, (key, entry) -> write(first, key, entry));
+        StaleJournalReset.unmark(first);
         requireWritten(first);
-    }
-
-    /** Returns an assignment without an owner, from which the next owner recovers the state on the given store. */
-    private static byte[] assignSolelyTo(long epoch, long store) {
-        return new ShardAssignment(epoch, 0, 0, List.of(store), List.of(), true, Baseline.NONE).toBytes();
-    }
-
-    private void writeRegister(long storageId, String register, byte[] value) {
-        write(first, Acceptor.keyOf(register), Acceptor.entryOf(new Register(1, value), storageId));
     }
 
     /** Prepares a journal to join the new cluster with only its unreplicated states. */
     private void release(OpenJournal journal) {
-        StaleJournalReset.mark(journal);
+        StaleJournalReset.markRescued(journal);
         write(journal, VoterConfigStore.KEY, new Entry(Entry.Kind.DELETION, new byte[0]));
         requireWritten(journal);
     }

@@ -5,6 +5,7 @@ import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.replicated.eventual.VersionStore;
 import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharedjournal.SharedStateStore;
@@ -14,16 +15,19 @@ import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.journal.RestoredJournal;
 import dev.casty.runtime.storage.journal.StateConverter;
 import dev.casty.runtime.storage.journal.StateForm;
 import dev.casty.runtime.storage.journal.StoredStates;
 import dev.casty.runtime.storage.journal.TargetJournalKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,9 +112,16 @@ public final class ClusterStateForm implements StateForm {
                 return next;
             }
             journaled.add(next);
-            var state = OfflineReplica.read(journaled);
-            return withWakeTime(OfflineReplica.entryOf(state), state.entries().getLast());
+            return entryOf(OfflineReplica.read(journaled));
         });
+    }
+
+    /** Returns a journal entry that contains a complete replica and its wake time. */
+    static Entry entryOf(ReplicaState state) {
+        var whole = OfflineReplica.entryOf(state);
+        return state.entries().isEmpty()
+                ? whole
+                : withWakeTime(whole, state.entries().getLast());
     }
 
     /** Returns the spec of a non-empty state. A child has none before its first snapshot, so it gets only its type. */
@@ -144,6 +155,11 @@ public final class ClusterStateForm implements StateForm {
     @Override
     public List<String> rescue(List<OpenJournal> journals, boolean apply) {
         return parse(() -> new ClusterRescue(journals).run(apply));
+    }
+
+    @Override
+    public List<String> restore(List<RestoredJournal> journals, RandomGenerator random, Instant now) {
+        return parse(() -> new ClusterRestore(journals).run(random, now));
     }
 
     @Override

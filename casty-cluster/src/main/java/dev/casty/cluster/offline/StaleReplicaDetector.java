@@ -32,7 +32,7 @@ final class StaleReplicaDetector {
     /** Takes a function that reads a key for each journal. */
     StaleReplicaDetector(List<Function<String, Stored>> journals) {
         this.journals = journals;
-        storageIds = journals.stream().map(StorageId::read).toList();
+        storageIds = journals.stream().map(StorageId::readUnlessStale).toList();
     }
 
     /** Returns the newest assignment that the journals have accepted for a shard, and caches it. */

@@ -309,6 +309,11 @@ public final class ReplicatedStorage implements ShardStorage {
         return staleCheck.problem();
     }
 
+    /** See {@link StaleJournalCheck#isCurrent}. */
+    public boolean isJournalCurrent() {
+        return staleCheck.isCurrent();
+    }
+
     @Override
     public List<ServiceGap> warnings() {
         return Stream.of(

@@ -6,6 +6,7 @@ import dev.casty.inspect.MigrationResult;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.RepairResult;
 import dev.casty.saga.SagaStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +15,35 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The jobs that rebuild and migrate stored data, and those that steer a saga. */
+/** The jobs that back up, rebuild and migrate stored data, and those that steer a saga. */
 record DataJobs(ActorSystem system) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final RepairResult DONE = new RepairResult(1, 0, 0, List.of());
 
     private Operations operations() {
         return system.inspector().operations();
+    }
+
+    /** The client doesn't know this process's working directory, so the path must be absolute. */
+    Work backup(String directory) {
+        var path = Path.of(directory);
+        if (!path.isAbsolute()) {
+            throw new IllegalArgumentException("directory must be an absolute path, but was '" + directory + "'");
+        }
+        return (progress, note) -> {
+            var running = operations().backUp(path);
+            var result = running.thenApply(backup -> {
+                var missing = backup.missingNodes();
+                note.accept(String.format(Locale.ROOT, "%,d bytes in %s", backup.bytes(), backup.directory())
+                        + (missing.isEmpty()
+                                ? ""
+                                : "; the unreplicated and ONE actors of " + String.join(", ", missing)
+                                        + " may be missing"));
+                return new RepairResult(backup.nodes().size(), missing.size(), 0, List.of());
+            });
+            var unused = result.whenComplete((any, failure) -> running.cancel(false));
+            return result;
+        };
     }
 
     Work migration(String type, boolean isDryRun) {

@@ -126,6 +126,7 @@ public final class RepairApi implements AutoCloseable {
                 checkFields(request, List.of());
                 yield (progress, note) -> operations().scrub();
             }
+            case "backup" -> data.backup(only("directory", request));
             case "check-migration", "migrate" -> data.migration(only("type", request), !action.equals("migrate"));
             case "rebuild" -> data.rebuild(only("projection", request));
             case "resume-saga" -> {
@@ -143,7 +144,7 @@ public final class RepairApi implements AutoCloseable {
             default ->
                 throw new IllegalArgumentException(
                         "action must be one of retry, resend, drop, fire, cancel, restart, passivate, erase, scrub,"
-                                + " check-migration, migrate, rebuild, resume-saga, cancel-saga, abort-saga,"
+                                + " backup, check-migration, migrate, rebuild, resume-saga, cancel-saga, abort-saga,"
                                 + " retry-step, skip-step, undo-saga, stop, but was '" + action + "'");
         };
     }

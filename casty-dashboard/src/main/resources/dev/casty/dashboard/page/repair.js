@@ -14,6 +14,7 @@ const ACTIONS = {
   passivate: { verb: "Passivate", done: "passivated", effect: "The actor is removed from memory until its next message." },
   erase: { verb: "Erase the history of", label: "Erase history", done: "erased", effect: "Rewrites the actor's storage to its current fields. Earlier values, stored replies and the sensitive components of its logged events are removed. This can't be undone.", destructive: true },
   scrub: { verb: "Scrub", done: "nodes scrubbed", effect: "Removes superseded entries from the files of every node. PostgreSQL needs no scrub." },
+  backup: { verb: "Back up", done: "journals copied", effect: "Copies the file journals of all nodes to a new directory on this node." },
   "check-migration": { verb: "Check", done: "would be migrated", effect: "Counts the states by version and tries each migration, without changing anything." },
   migrate: { verb: "Migrate", done: "migrated", effect: "Rewrites every outdated state. A release without this version can no longer read them.", destructive: true },
   rebuild: { verb: "Rebuild", done: "rebuilt", effect: "Clears the projection's tables and processes the whole log again. They are incomplete until it has caught up.", destructive: true },

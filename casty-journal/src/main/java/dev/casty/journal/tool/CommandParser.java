@@ -14,8 +14,10 @@ import dev.casty.journal.tool.command.ListCommand;
 import dev.casty.journal.tool.command.ListDeadLettersCommand;
 import dev.casty.journal.tool.command.RenameClusterCommand;
 import dev.casty.journal.tool.command.RescueCommand;
+import dev.casty.journal.tool.command.RestoreCommand;
 import dev.casty.journal.tool.command.ShowCommand;
 import dev.casty.journal.tool.command.UpgradeTablesCommand;
+import dev.casty.journal.tool.command.VerifyBackupCommand;
 import dev.casty.journal.tool.command.VerifyDatabaseCommand;
 import dev.casty.journal.tool.command.VerifyDirectoryCommand;
 import dev.casty.journal.tool.console.Progress;
@@ -27,6 +29,7 @@ import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.DirectoryLocation;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.postgres.journal.StateTables;
+import dev.casty.runtime.storage.backup.StoredBackup;
 import dev.casty.runtime.storage.journal.StateForm;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -41,6 +44,8 @@ final class CommandParser {
     private static final String YES = "--yes";
     private static final String COPY_HINT = "FROM is a journal, or there are those of all nodes of a cluster; TO has no"
             + " actor yet. Each is a directory, or the URL of a database";
+    private static final String RESTORE_HINT =
+            "BACKUP is the directory that a backup has created, and there is an empty DIR for each journal in it";
     private static final String RESCUE_HINT = "FOUNDERS are all founders of the cluster, as in node-1:7100,node-2:7100,"
             + " and the DIRs are the journals that are left";
     private static final Syntax RENAME_CLUSTER = new Syntax(
@@ -72,6 +77,7 @@ final class CommandParser {
         add("dead-letters DIR", in -> new ListDeadLettersCommand(location(in)));
         add("resend DIR... PATH ID [--all-nodes]", in -> deadLetter(in, Action.RESEND));
         add("drop DIR... PATH ID --yes [--all-nodes]", in -> deadLetter(in, Action.DROP));
+        add(new Syntax("restore BACKUP DIR...", RESTORE_HINT), this::restore);
         add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
         add(RENAME_CLUSTER, in -> new RenameClusterCommand(database(in, RENAME_CLUSTER), in.get(1), in.get(2)));
         add(UPGRADE_TABLES, this::upgradeTables);
@@ -112,6 +118,8 @@ final class CommandParser {
 
     private static Command check(JournalLocation location, boolean explains) {
         return switch (location) {
+            case DirectoryLocation directory
+            when StoredBackup.isBackup(directory.path()) -> new VerifyBackupCommand(directory.path());
             case DirectoryLocation directory ->
                 explains ? new ExplainCommand(directory) : new VerifyDirectoryCommand(directory);
             case DatabaseLocation database -> new VerifyDatabaseCommand(database, explains);
@@ -131,6 +139,11 @@ final class CommandParser {
     private Command copy(Parsed in) {
         var locations = in.operands().stream().map(this::location).toList();
         return new CopyCommand(locations.subList(0, locations.size() - 1), locations.getLast(), in.flags());
+    }
+
+    private Command restore(Parsed in) {
+        var targets = in.operands().stream().skip(1).map(CommandParser::file).toList();
+        return new RestoreCommand(file(in.get(0)), targets, forms);
     }
 
     private Command rescue(Parsed in) {

@@ -16,7 +16,7 @@ final class Help {
           show DIR PATH             prints the state of one actor
               --entries             also prints its journal entries
               --full                doesn't truncate long values
-          verify DIR                checks every record; exits with status 1 if the journal is damaged
+          verify DIR                checks every record, or the files of a backup; exits with status 1 if any is damaged
           explain DIR               describes the damage, the evidence and the remedies
           copy FROM... TO           copies all actors into an empty journal. FROM is one journal, or the journals of all
                                     nodes of a cluster
@@ -32,6 +32,7 @@ final class Help {
           dead-letters DIR          lists the deliveries that have used up their attempts
           resend DIR PATH ID        resends a dead letter when the system next runs
           drop DIR PATH ID --yes    discards a dead letter
+          restore BACKUP DIR...     restores a backup from `live backup` into empty directories, one for each of its journals
           rescue FOUNDERS DIR...    creates a new cluster from these journals after a majority of founders or replicas is
                                     permanently lost. FOUNDERS lists all founders, as in node-1:7100,node-2:7100
               --yes                 performs the rescue; the default is a dry run
@@ -39,7 +40,7 @@ final class Help {
                                     assigns the tables of the cluster FROM, or a copy of them, to the cluster id TO
           upgrade-tables URL --yes  switches the tables to version 3, which earlier releases of Casty can't use
               --version-4           switches them to version 4 instead, which has a table for request ids
-          live COMMAND URL ...      inspects and repairs a running system through its dashboard; see `live --help`
+          live COMMAND URL ...      inspects, repairs and backs up a running system through its dashboard; see `live --help`
           help, --version
 
         Stop the system before import, delete, resend, drop, rescue or rename-cluster, and before copying its directory.

@@ -22,8 +22,8 @@ class MisuseTest {
 
     @Test
     void anUnknownCommandIsRejected() {
-        var commands = "list, show, verify, explain, copy, export, import, delete, dead-letters, resend, drop, rescue,"
-                + " rename-cluster, upgrade-tables, help";
+        var commands = "list, show, verify, explain, copy, export, import, delete, dead-letters, resend, drop, restore,"
+                + " rescue, rename-cluster, upgrade-tables, help";
         assertRefused("which command? One of " + commands + "; `casty-journal help` explains them");
         assertRefused("there is no command 'lits' (did you mean list?); there are " + commands, "lits");
         assertRefused("there is no command 'eat'; there are " + commands, "eat", "x", "y");

@@ -1,5 +1,6 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.backup.BackupResult;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.inspect.ActorState;
@@ -25,6 +26,7 @@ import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
+import dev.casty.runtime.operations.backup.Backups;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
@@ -32,6 +34,7 @@ import dev.casty.saga.Resolve;
 import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
 import dev.casty.telemetry.Figure;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,6 +64,7 @@ public final class SystemOperations implements Operations {
     private final Executor blocking;
     private final Rewrites rewrites;
     private final SagaOperations sagas;
+    private final Backups backups;
 
     /** Creates the components, which do nothing until they are used. */
     public SystemOperations(
@@ -82,6 +86,7 @@ public final class SystemOperations implements Operations {
         calls = new NodeCalls(node, local, host, steps);
         rewrites = new Rewrites(calls, actors, types);
         sagas = new SagaOperations(calls, actors);
+        backups = new Backups(node, journal, platform);
         scrubber.start(calls);
         gauges = new EffectGauges(index, platform.clock());
     }
@@ -214,6 +219,7 @@ public final class SystemOperations implements Operations {
 
     public void close() {
         scrubber.close();
+        backups.close();
         steps.close();
     }
 
@@ -236,6 +242,15 @@ public final class SystemOperations implements Operations {
     @Override
     public CompletableFuture<RepairResult> scrub() {
         return Scrubber.scrub(calls, calls.all());
+    }
+
+    @Override
+    public CompletableFuture<BackupResult> backUp(Path directory) {
+        return backups.start(Objects.requireNonNull(directory, "directory"));
+    }
+
+    public Backups backups() {
+        return backups;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.BackupPeers;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedSystem;
@@ -257,6 +258,16 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public CompletableFuture<byte[]> answerAdmin(byte[] request) {
         return environment.operations().answer(request);
+    }
+
+    @Override
+    public void setBackupPeers(BackupPeers peers) {
+        environment.operations().backups().setPeers(peers);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> answerBackup(byte[] request) {
+        return environment.operations().backups().answer(request);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class StaleJournalCheck {
     private final CoordinationStore coordinationStore;
     private final String nodeName;
     private final List<Consumer<Boolean>> callbacks = new ArrayList<>();
-    private boolean decided;
+    private volatile boolean decided;
     private volatile @Nullable String staleReason;
 
     /** The coordination store, which records the generation of each node. */
@@ -108,6 +108,11 @@ public final class StaleJournalCheck {
                 callbacks.add(callback);
             }
         });
+    }
+
+    /** Returns whether the journal is already known to be current. Thread-safe. */
+    public boolean isCurrent() {
+        return decided && staleReason == null;
     }
 
     /** Returns the error message if the journal is stale or belongs to another coordination store. Thread-safe. */

@@ -49,6 +49,11 @@ public final class StorageId {
         return numberIn(journal.apply(KEY));
     }
 
+    /** Like {@link #read}, but also returns 0 for a stale journal, which must not count toward a quorum. */
+    public static long readUnlessStale(Function<String, Stored> journal) {
+        return StaleJournalReset.isMarked(journal) ? 0 : read(journal);
+    }
+
     /** Returns the number that {@link #entryOf} has encoded in the last entry, or 0 if there are no entries. */
     public static long numberIn(Stored stored) {
         var entries = stored.entries();

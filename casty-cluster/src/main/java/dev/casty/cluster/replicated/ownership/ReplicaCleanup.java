@@ -62,7 +62,11 @@ final class ReplicaCleanup {
                 problem.complete("the coordination store did not answer");
                 return;
             }
-            if (hasMovedAway(shard, ShardAssignment.of(register), context.self(), store)) {
+            var assignment = ShardAssignment.of(register);
+            if (store.wasOneOf(assignment.authoritativeReplicas())) {
+                // These may be the last copies, which a rescue needs.
+                problem.complete("it keeps the stale replicas of " + shard + " until that shard has new ones");
+            } else if (hasMovedAway(shard, assignment, context.self(), store)) {
                 store.dropAll(shard);
             }
             checkNextShard();

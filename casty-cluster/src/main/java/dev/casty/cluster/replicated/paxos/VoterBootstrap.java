@@ -6,6 +6,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.journal.CallbackReceipt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +111,8 @@ public final class VoterBootstrap {
     }
 
     /** Returns the committed bootstrap configuration in a founder's journal, or {@link VoterConfig#NONE}. Blocks. */
-    public static VoterConfig readCommitted(OpenJournal journal) {
-        var stored = journal.read(KEY).entries();
+    public static VoterConfig readCommitted(Function<String, Stored> journal) {
+        var stored = journal.apply(KEY).entries();
         var in = Unpooled.wrappedBuffer(
                 stored.isEmpty() ? new byte[1] : stored.getLast().payload());
         return in.readBoolean() ? VoterConfig.of(VoterConfig.readStores(in)) : VoterConfig.NONE;

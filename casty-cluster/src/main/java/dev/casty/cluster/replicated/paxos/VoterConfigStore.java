@@ -5,9 +5,11 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.LoopReceipt;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Stores the newest voter configuration that this node has seen, and rejects requests made under older ones. This holds
@@ -39,7 +41,12 @@ public final class VoterConfigStore {
 
     /** Returns the newest configuration in a journal, or {@link VoterConfig#NONE}. Blocks. */
     public static VoterConfig readNewest(OpenJournal journal) {
-        var stored = journal.read(KEY).entries();
+        return newestIn(journal::read);
+    }
+
+    /** Like {@link #readNewest}, for a function that reads a key. */
+    public static VoterConfig newestIn(Function<String, Stored> journal) {
+        var stored = journal.apply(KEY).entries();
         return stored.isEmpty()
                 ? VoterBootstrap.readCommitted(journal)
                 : VoterConfig.read(Unpooled.wrappedBuffer(stored.getLast().payload()));

@@ -11,6 +11,9 @@ public final class OfflineReplica {
     /** The prefix of a replica's journal key, which is followed by the actor's key. */
     public static final String PREFIX = "replica:/";
 
+    /** The prefix of a key that records a storage ID which the journal had before it was found to be stale. */
+    public static final String FORMER_ID_PREFIX = "former:/";
+
     private OfflineReplica() {}
 
     /** Returns the actor whose replica is stored under a journal key. */

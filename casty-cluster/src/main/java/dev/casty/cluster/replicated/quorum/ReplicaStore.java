@@ -14,6 +14,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -38,6 +39,7 @@ public final class ReplicaStore {
     private final ToLongFunction<Entry> wakeTimes;
     private final ObjLongConsumer<String> wakeAt;
     private final Map<Shard, ShardState> shards = new HashMap<>();
+    private final Set<Long> formerIds = new HashSet<>();
     private long bytesBeingRead;
 
     private static final class ShardState {
@@ -89,6 +91,8 @@ public final class ReplicaStore {
                 recoverState(key.substring(STATE_PREFIX.length()));
             } else if (key.startsWith(EPOCH_PREFIX)) {
                 recoverEpoch(key);
+            } else if (key.startsWith(OfflineReplica.FORMER_ID_PREFIX)) {
+                formerIds.add(Long.valueOf(key.substring(OfflineReplica.FORMER_ID_PREFIX.length())));
             }
         }
     }
@@ -127,6 +131,11 @@ public final class ReplicaStore {
     /** Returns the shards for which this store has a state or a promise. */
     public Set<Shard> shards() {
         return Set.copyOf(shards.keySet());
+    }
+
+    /** Returns whether this store had one of these IDs before its journal was found to be stale. */
+    public boolean wasOneOf(List<Long> stores) {
+        return stores.stream().anyMatch(formerIds::contains);
     }
 
     /** Returns the number of keys in a shard, including tombstones. */

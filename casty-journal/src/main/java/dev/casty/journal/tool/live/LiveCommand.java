@@ -59,7 +59,7 @@ public final class LiveCommand implements Command {
             case "repairs" -> reports.repairs();
             case "projections" -> reports.projections();
             case "sagas" -> reports.sagas();
-            case "check-migration" -> new LiveRepair(client, name, parameters, out).run(true);
+            case "check-migration", "backup" -> new LiveRepair(client, name, parameters, out).run(true);
             default -> new LiveRepair(client, name, parameters, out).run(parsed.matchedOptionValue("--yes", false));
         };
     }

@@ -75,9 +75,13 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     }
 
     static String summary(JsonValue job) {
+        var done = switch (job.get("request").text("action")) {
+            case "check-migration" -> " would be migrated, ";
+            case "backup" -> " backed up, ";
+            default -> " repaired, ";
+        };
         return "repair " + job.text("job") + " on " + job.text("node") + " " + job.text("state") + ": "
-                + Text.number(job.number("repaired"))
-                + (job.get("request").text("action").equals("check-migration") ? " would be migrated, " : " repaired, ")
+                + Text.number(job.number("repaired")) + done
                 + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
                 + " failed" + (job.has("note") ? "; " + job.text("note") : "");
     }

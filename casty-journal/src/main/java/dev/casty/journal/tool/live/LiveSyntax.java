@@ -37,6 +37,10 @@ final class LiveSyntax {
         onActor(add(live, "erase", "Rewrites an actor's storage to its current fields."));
         confirmed(add(live, "scrub", "Removes superseded entries from all file journals."));
         operand(
+                add(live, "backup", "Backs up the file journals of all nodes, as one consistent cut."),
+                "DIRECTORY",
+                "An existing directory on the node that serves URL, as an absolute path. It gets a new subdirectory.");
+        operand(
                 add(live, "check-migration", "Counts a class's states by version, and tries their migration."),
                 "TYPE",
                 TYPE);

@@ -179,6 +179,12 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     /** Answers a request that another node has sent through its {@link PeerChannel}. */
     CompletableFuture<byte[]> answerAdmin(byte[] request);
 
+    /** Makes a backup include the other nodes. Call it before the node starts. */
+    void setBackupPeers(BackupPeers peers);
+
+    /** Answers a request of a node that is taking a backup. The future may complete on the journal's thread. */
+    CompletableFuture<byte[]> answerBackup(byte[] request);
+
     /** Answers a step of a transaction that another node coordinates. */
     CompletableFuture<byte[]> answerTransaction(byte[] request);
 

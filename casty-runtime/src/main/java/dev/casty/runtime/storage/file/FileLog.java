@@ -15,6 +15,8 @@ import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.Segment;
 import dev.casty.runtime.storage.file.segment.SyncMark;
+import dev.casty.runtime.storage.journal.Cutting;
+import dev.casty.runtime.storage.journal.JournalCut;
 import dev.casty.runtime.storage.journal.Scrubbing;
 import dev.casty.runtime.time.Threads;
 import dev.casty.telemetry.Figure;
@@ -26,7 +28,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * {@linkplain #help drains the queue itself}. Reads run only on the journal thread and see all earlier appends. A
  * restart may queue hundreds of thousands of reads, so they run a few at a time and new appends overtake them.
  */
-public final class FileLog implements CommitJournal, Scrubbing {
+public final class FileLog implements CommitJournal, Scrubbing, Cutting {
     /** A caller {@linkplain #help drains the queue} only while writes are faster than this, because they delay it. */
     private static final long FAST_WRITE_NANOS = 5_000_000;
 
@@ -64,7 +65,7 @@ public final class FileLog implements CommitJournal, Scrubbing {
 
     private final WriteQueue queue = new WriteQueue();
     /** Pending reads, in order. Only the journal thread runs them; a draining caller checks whether there are any. */
-    private final Queue<Query> queries = new ArrayDeque<>();
+    private final Deque<Query> queries = new ArrayDeque<>();
     /** Whether the last write was fast. Accessed only by the thread that is writing. */
     private boolean wasLastWriteFast = true;
 
@@ -83,8 +84,12 @@ public final class FileLog implements CommitJournal, Scrubbing {
     /** Several entries that are written together or not at all. */
     private record GroupTask(List<LogWriter.Append> entries, Receipt receipt) implements AppendTask {}
 
-    /** A request that only the journal thread executes. */
-    private record Query(Runnable action) implements Task {}
+    /** A request that only the journal thread executes. An urgent one overtakes the pending reads. */
+    private record Query(Runnable action, boolean isUrgent) implements Task {
+        Query(Runnable action) {
+            this(action, false);
+        }
+    }
 
     private FileLog(LogWriter writer, FileJournalHealth health, Closeable lockFile) {
         this.writer = writer;
@@ -202,7 +207,7 @@ public final class FileLog implements CommitJournal, Scrubbing {
         return submitQuery(() -> writer.read(key));
     }
 
-    private <T> CompletableFuture<T> submitQuery(Supplier<T> reading) {
+    <T> CompletableFuture<T> submitQuery(Supplier<T> reading) {
         var result = new CompletableFuture<T>();
         if (!queue.submit(new Query(() -> complete(result, reading)), 0)) {
             result.completeExceptionally(closed());
@@ -242,6 +247,15 @@ public final class FileLog implements CommitJournal, Scrubbing {
     @Override
     public CompletableFuture<?> scrub() {
         return submitQuery(() -> List.of(writer.scrub())).thenCompose(List::getFirst);
+    }
+
+    @Override
+    public JournalCut cut(long maxPauseNanos) {
+        var cut = new FileCut(this, writer);
+        if (!queue.submit(new Query(() -> cut.pause(maxPauseNanos), true), 0)) {
+            cut.fail(closed());
+        }
+        return cut;
     }
 
     @Override
@@ -376,7 +390,9 @@ public final class FileLog implements CommitJournal, Scrubbing {
         boolean writes = false;
         health.writeStarted(startNanos);
         for (var task : batch) {
-            if (task instanceof Query query) {
+            if (task instanceof Query query && query.isUrgent()) {
+                queries.addFirst(query);
+            } else if (task instanceof Query query) {
                 queries.add(query);
             } else {
                 append((AppendTask) task);

@@ -18,6 +18,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds the index when a file journal is opened, by reading every segment once. Nothing is modified until the whole
@@ -55,13 +57,18 @@ public final class JournalRecovery implements Closeable {
     }
 
     public void run() throws IOException {
+        run(null);
+    }
+
+    /** Like {@link #run()}, but indexes only the keys that match a filter, if there is one. Checks all records. */
+    public void run(@Nullable Predicate<String> keys) throws IOException {
         var numbers = numbers(storage.list());
         checkComplete(numbers);
         boolean torn = false;
         for (long number : numbers) {
             var segment = Segment.open(storage, number);
             segments.add(segment);
-            torn = scan(segment, number == numbers.getLast());
+            torn = scan(segment, number == numbers.getLast(), keys);
         }
         checkFirstSegment();
         index.dropUnfinished();
@@ -74,6 +81,7 @@ public final class JournalRecovery implements Closeable {
         }
         syncLastBatch();
         deleteDropped();
+        buffer = ByteBuffer.allocate(0); // a tool may keep many journals open
     }
 
     /**
@@ -138,12 +146,19 @@ public final class JournalRecovery implements Closeable {
     }
 
     /** Indexes a segment, and returns whether it has a torn tail. */
-    private boolean scan(Segment segment, boolean last) {
+    private boolean scan(Segment segment, boolean last, @Nullable Predicate<String> keys) {
+        if (keys != null && buffer.capacity() < segment.size()) {
+            // A running system checks many copies this way, and direct memory would be freed too late.
+            buffer = ByteBuffer.allocate(segment.size());
+        }
         buffer = segment.readAll(buffer);
         var scan = new RecoveryScan(segment.describe(), segment.number(), buffer);
         var cursor = scan.cursor();
         while (scan.nextEntry()) {
             var body = cursor.body();
+            if (keys != null && !keys.test(RecordFormat.key(body))) {
+                continue;
+            }
             var position = RecordPosition.of(segment.number(), cursor.start(), body);
             if (!position.isSingleRecord()
                     || !index.putCold(RecordFormat.keyBytes(body), position, WakeTime.of(RecordFormat.payload(body)))) {

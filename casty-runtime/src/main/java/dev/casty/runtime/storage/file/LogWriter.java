@@ -16,6 +16,7 @@ import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.RecordFormat;
 import dev.casty.runtime.storage.file.segment.Segment;
 import dev.casty.runtime.storage.file.segment.SyncMark;
+import dev.casty.runtime.storage.journal.JournalCut;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,6 +70,9 @@ final class LogWriter {
 
     /** The scrubs in progress, by the number of the first segment that they keep. */
     private final NavigableMap<Long, CompletableFuture<Boolean>> scrubs = new TreeMap<>();
+
+    /** The backups that are reading segments. Compaction waits for them, unless the disk is full. */
+    private final Set<JournalCut> pins = new HashSet<>();
 
     LogWriter(Storage storage, int segmentBytes, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
         location = storage.describe("");
@@ -326,6 +330,40 @@ final class LogWriter {
         return new Due(index.due(nowMillis, againMillis, max), index.nextDue());
     }
 
+    // ---- Backups
+
+    /** The durable part of the log at one moment: a range of segments, and the end of the records in the last one. */
+    record Extent(long first, long last, int end) {}
+
+    /** Writes the batch, and suspends compaction until {@link #unpin}. */
+    Extent pin(JournalCut cut) {
+        flushOrThrow();
+        pins.add(cut);
+        return new Extent(
+                segments.isEmpty() ? 1 : segments.getFirst().number(), active.nextNumber() - 1, active.offset());
+    }
+
+    boolean unpin(JournalCut cut) {
+        return pins.remove(cut);
+    }
+
+    /** Reads part of a segment as it was. The last one ends after its records, with room for a seal. */
+    byte[] readPinned(Extent extent, long number, int offset, int maxBytes) {
+        if (number < extent.first() || number > extent.last() || offset < 0) {
+            throw new JournalException("offset " + offset + " of segment " + number + " is not part of the backup");
+        }
+        var segment = segments.stream()
+                .filter(each -> each.number() == number)
+                .findFirst()
+                .orElseThrow(() -> new JournalException("the disk of " + location
+                        + " became full, so compaction could not wait for the backup. Free some disk space and retry"));
+        int end = number == extent.last() ? extent.end() : segment.size();
+        int size = Math.min(end + RecordFormat.CONTROL_BYTES, segment.size());
+        var bytes = new byte[Math.clamp(size - offset, 0, maxBytes)];
+        segment.readFully(ByteBuffer.wrap(bytes, 0, Math.clamp(end - offset, 0, bytes.length)), offset);
+        return bytes;
+    }
+
     // ---- Maintenance between batches
 
     /** Returns whether there is maintenance to do. Each step is short, so it barely delays new appends. */
@@ -335,7 +373,8 @@ final class LogWriter {
     }
 
     private boolean canCompact() {
-        return compaction.shouldRun()
+        return (pins.isEmpty() || spare.isFull())
+                && compaction.shouldRun()
                 && (!spare.isFull() || spare.isComplete() || active.freeBytes() >= compaction.requiredBytes());
     }
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * that overrides that method sees every write. A decorator that replaces receipts, lets changes coalesce or passes on
  * commits of several entries implements {@link CommitJournal}.
  */
-public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scrubbing {
+public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scrubbing, Cutting {
     private final OpenJournal delegate;
 
     protected ForwardingJournal(OpenJournal delegate) {
@@ -175,6 +175,16 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
     @Override
     public CompletableFuture<?> scrub() {
         return Scrubbing.scrub(delegate);
+    }
+
+    @Override
+    public boolean canCut() {
+        return Cutting.isSupportedBy(delegate);
+    }
+
+    @Override
+    public JournalCut cut(long maxPauseNanos) {
+        return ((Cutting) delegate).cut(maxPauseNanos);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.casty.runtime.storage.journal;
 
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,18 @@ public interface StateForm {
      */
     default List<String> rescue(List<OpenJournal> journals, boolean apply) {
         return List.of();
+    }
+
+    /**
+     * Creates the journals of a new cluster from those in a backup. The first one receives all replicated states.
+     *
+     * @param random the source of the new cluster's identity
+     * @param now the current time, from which new fencing tokens are derived
+     * @return the lines to print, or null if the module has no clusters
+     * @throws dev.casty.journal.JournalException if the journals are not enough for a consistent state
+     */
+    default @Nullable List<String> restore(List<RestoredJournal> journals, RandomGenerator random, Instant now) {
+        return null;
     }
 
     /**

@@ -65,4 +65,27 @@ class ObstacleTest {
             assertThat(obstacle.lasting()).isTrue();
         }
     }
+
+    @Test
+    void aBackupGivesWayToCompactionWhenTheDiskIsFull() {
+        try (var journal = FileLog.open(storage, SEGMENT)) {
+            write(journal, 1);
+            var cut = journal.cut(0);
+            cut.segments().join();
+            storage.capacity(8 * SEGMENT);
+
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> {
+                        long next = journal.read("/a").sequence() + 1;
+                        return write(journal, next).safe && next > 200;
+                    });
+
+            assertThat(cut.read(1, 0, 100))
+                    .failsWithin(TIMEOUT)
+                    .withThrowableThat()
+                    .withMessageContaining("became full");
+        }
+    }
 }

@@ -8,17 +8,21 @@ import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.RecordFormat;
 import dev.casty.runtime.storage.file.segment.RecordPosition;
 import dev.casty.runtime.storage.file.segment.Segment;
+import dev.casty.runtime.storage.file.segment.SyncMark;
 import dev.casty.runtime.storage.journal.StoredStates;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the states in a file journal without changing it. It holds the journal's lock, so no actor system can write
@@ -43,13 +47,41 @@ public final class FileJournalStates implements StoredStates {
      * @throws JournalException if a system has the journal open, or if it is damaged
      */
     public static FileJournalStates open(Path directory) {
+        return open(directory, null, opened -> {
+            opened.push(new DiskStorage(directory).lockForReading("lock"));
+            return JournalInspection.readMark(new ReadOnlyStorage(directory));
+        });
+    }
+
+    /**
+     * Reads the copy of a {@link dev.casty.runtime.storage.journal.JournalCut}, which has neither a lock nor a torn tail.
+     *
+     * @param keys selects the states that can be read, or null for all
+     * @throws JournalException if any record is damaged
+     */
+    public static FileJournalStates openCut(Path directory, @Nullable Predicate<String> keys) {
+        return open(directory, keys, opened -> {
+            var last = new DiskStorage(directory)
+                    .list().stream().filter(Segment::isSegment).max(Comparator.naturalOrder());
+            return last.isEmpty()
+                    ? SyncMark.Position.NONE
+                    : new SyncMark.Position(
+                            Segment.number(last.get()),
+                            (int) Files.size(directory.resolve(last.get())) - RecordFormat.CONTROL_BYTES);
+        });
+    }
+
+    private interface Preparation {
+        /** Takes any lock, and returns the position up to which the journal must be intact. */
+        SyncMark.Position run(Deque<Closeable> opened) throws IOException;
+    }
+
+    private static FileJournalStates open(Path directory, @Nullable Predicate<String> keys, Preparation preparation) {
         var opened = new ArrayDeque<Closeable>();
         try {
-            opened.push(new DiskStorage(directory).lockForReading("lock"));
-            var storage = new ReadOnlyStorage(directory);
-            var recovery = new JournalRecovery(storage, JournalInspection.readMark(storage));
+            var recovery = new JournalRecovery(new ReadOnlyStorage(directory), preparation.run(opened));
             opened.push(recovery);
-            recovery.run();
+            recovery.run(keys);
             return new FileJournalStates(directory, recovery, opened);
         } catch (IOException e) {
             close(opened);

@@ -160,13 +160,18 @@ public final class Segment implements Closeable {
         var bytes = reused.capacity() < size
                 ? ByteBuffer.allocateDirect(size)
                 : reused.clear().limit(size);
-        read(bytes, 0);
-        if (bytes.hasRemaining()) {
-            throw new JournalException(describe() + " is damaged at offset " + bytes.position()
-                    + ": the file ends there. Restore it from a backup");
-        }
+        readFully(bytes, 0);
         format = version(bytes.flip());
         return bytes;
+    }
+
+    /** Fills a buffer whose position is 0 with the bytes at this offset. */
+    public void readFully(ByteBuffer bytes, int offset) {
+        read(bytes, offset);
+        if (bytes.hasRemaining()) {
+            throw new JournalException(describe() + " is damaged at offset " + (offset + bytes.position())
+                    + ": the file ends there. Restore it from a backup");
+        }
     }
 
     /** Reads and verifies a record that was found by recovery or written since, and returns its body. */
