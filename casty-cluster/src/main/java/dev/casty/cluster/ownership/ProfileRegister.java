@@ -64,6 +64,10 @@ final class ProfileRegister {
         return latest;
     }
 
+    StoreProfiles known() {
+        return latest;
+    }
+
     private Optional<StoreProfile> announcedBy(long store) {
         return store == context.self() ? network.ownProfile() : network.profileOf(store);
     }

@@ -3,6 +3,7 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.placement.Placement;
+import dev.casty.cluster.placement.StoreProfiles;
 import dev.casty.cluster.shard.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,6 +96,11 @@ public final class RosterTracker {
     /** Returns the current placement, which is a new instance after every change. */
     public Placement placement() {
         return placement;
+    }
+
+    /** Returns the profiles of the stores on the roster, and of those that have recently left it. */
+    public StoreProfiles knownProfiles() {
+        return profiles.known();
     }
 
     /** See {@link Placement#storesOf}. */

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -54,7 +55,19 @@ public record StoreProfiles(SortedMap<Long, StoreProfile> byStore) {
 
     /** Returns whether the stores declare enough zones for a majority to survive the loss of one. */
     public boolean hasEnoughZones() {
-        return countByZone(byStore.keySet()).size() >= ZONES_TO_SURVIVE_ONE;
+        return zones().size() >= ZONES_TO_SURVIVE_ONE;
+    }
+
+    /** Returns whether these stores have no zone that the earlier ones lacked, and none of them has changed its zone. */
+    public boolean hasZonesOf(StoreProfiles earlier) {
+        return earlier.zones().containsAll(zones())
+                && byStore.keySet().stream()
+                        .filter(earlier.byStore.keySet()::contains)
+                        .allMatch(each -> zoneOf(each).equals(earlier.zoneOf(each)));
+    }
+
+    private Set<String> zones() {
+        return countByZone(byStore.keySet()).keySet();
     }
 
     /** Returns the declared zone that has more than half of some stores, if there is one. */

@@ -41,7 +41,7 @@ record FounderZones(StoreProfiles profiles, LongPredicate isNamed) {
     long mostRedundant(VoterConfig voters) {
         return voters.voters().reversed().stream()
                 .filter(each -> profiles.hasEnoughZones() && !isNamed.test(each))
-                .max(Comparator.comparing(each -> seatsInZoneOf(each, voters)))
+                .max(Comparator.comparingLong(each -> seatsInZoneOf(each, voters)))
                 .orElse(voters.voters().getLast());
     }
 }

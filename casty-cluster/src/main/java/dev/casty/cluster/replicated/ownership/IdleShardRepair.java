@@ -22,11 +22,19 @@ final class IdleShardRepair {
     private final ReplicaStore replicaStore;
     private final Deque<Shard> remaining = new ArrayDeque<>();
     private @Nullable Placement placement;
+    private int resolving;
 
     IdleShardRepair(RosterTracker roster, ReplicaStore replicaStore) {
 
         this.roster = roster;
         this.replicaStore = replicaStore;
+    }
+
+    /** Returns whether a stored shard may have had no owner since the placement changed. */
+    boolean isPending() {
+        return roster.placement() == placement
+                ? resolving > 0 || !remaining.isEmpty()
+                : !replicaStore.shards().isEmpty();
     }
 
     /** Called periodically to resolve the next batch. */
@@ -41,7 +49,9 @@ final class IdleShardRepair {
         }
         for (int i = Math.min(BATCH_SIZE, remaining.size()); i > 0; i--) {
             var shard = remaining.remove();
+            resolving++;
             finder.find(shard, owner -> {
+                resolving--;
                 if (owner instanceof ShardOwner.Unavailable) {
                     remaining.add(shard);
                 }

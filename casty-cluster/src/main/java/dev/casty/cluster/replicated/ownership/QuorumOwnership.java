@@ -215,7 +215,7 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     @Override
     public void updateStatus(Set<Shard> unavailable) {
         missing.check(table.all());
-        zones.check(table.all().values());
+        zones.check(table.all().values(), idle.isPending());
         storesUnavailableShards = unavailable.stream().anyMatch(each -> store.size(each) > 0);
         progress.update(table.all());
     }

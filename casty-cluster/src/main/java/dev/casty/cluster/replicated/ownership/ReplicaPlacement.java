@@ -7,6 +7,7 @@ import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardLifecycle;
 import dev.casty.cluster.shard.Shard;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ReplicaPlacement {
         replicas.add(self);
         replicas.addAll(placement);
         replicas.addAll(assignment.replicas());
-        return replicas.stream().limit(shard.replicas()).toList();
+        return keepDisks(shard, replicas.stream().limit(shard.replicas()).toList(), assignment);
     }
 
     /**
@@ -96,7 +97,34 @@ final class ReplicaPlacement {
                 target.add(each);
             }
         }
-        return List.copyOf(target);
+        return keepDisks(shard, List.copyOf(target), entry.assignment());
+    }
+
+    /**
+     * Keeps a read quorum on disks if the shard has one. As nodes with journals leave, their replicas would otherwise
+     * move into memory, and the shard could not be opened after the last node has stopped.
+     */
+    private List<Long> keepDisks(Shard shard, List<Long> wanted, ShardAssignment current) {
+        var profiles = roster.knownProfiles();
+        int needed = shard.readQuorum(shard.replicas());
+        var disks = current.authoritativeReplicas().stream()
+                .filter(profiles::isDurable)
+                .toList();
+        if (!roster.placement().isBalanced() || disks.size() < needed) {
+            return wanted;
+        }
+        var kept = disks.stream()
+                .filter(each -> !wanted.contains(each))
+                .sorted(Comparator.comparing(each -> !context.isAlive(each)))
+                .iterator();
+        var result = new ArrayList<>(wanted);
+        for (long each : wanted.reversed()) {
+            boolean lacksDisks = result.stream().filter(profiles::isDurable).count() < needed;
+            if (lacksDisks && each != self && !profiles.isDurable(each) && kept.hasNext()) {
+                result.set(result.indexOf(each), kept.next());
+            }
+        }
+        return List.copyOf(result);
     }
 
     /** Postpones a move from a live store to one that is down, which would leave the shard with fewer live replicas. */
@@ -139,10 +167,11 @@ final class ReplicaPlacement {
      */
     void replaceUnresponsive(OwnedShard owned) {
         var shard = owned.shard();
-        var replicas = Stream.concat(Stream.of(self), roster.placementOf(shard).stream())
+        var wanted = Stream.concat(Stream.of(self), roster.placementOf(shard).stream())
                 .distinct()
                 .limit(shard.replicas())
                 .toList();
+        var replicas = keepDisks(shard, wanted, owned.assignment());
         if (!shards.lease().isHeld() || hasReplicas(owned, replicas)) {
             return;
         }

@@ -10,7 +10,10 @@ import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SimulationInternals;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +81,26 @@ class NodesWithoutJournalsTest {
                     eventually(cluster, () -> assertThat(reasons(cluster)).isEmpty());
                     cutPower(cluster);
                     purses.addToEach(2);
+                }));
+    }
+
+    @Test
+    void aShutdownInAnyOrderLeavesEnoughReplicasOnDisks() {
+        Seeds.forEach(
+                Depth.of(2, 4, 120),
+                seed -> ClusterSimulation.run(seed, 3, cluster -> {
+                    joinWithoutJournals(cluster, 2);
+                    var purses = new Purses(cluster, PURSES);
+                    purses.addToEach(0);
+                    var order = new ArrayList<>(List.of(0, 1, 2, 3, 4));
+                    if (seed % 2 == 0) {
+                        Collections.shuffle(order, new SplittableRandom(seed));
+                    }
+
+                    order.forEach(cluster::leave);
+                    order.forEach(cluster::restart);
+
+                    purses.addToEach(0);
                 }));
     }
 

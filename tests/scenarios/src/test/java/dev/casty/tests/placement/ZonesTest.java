@@ -98,6 +98,28 @@ class ZonesTest {
     }
 
     @Test
+    void afterZonesAreAddedTheWarningLastsUntilIdleShardsAreSpreadToo() {
+        Seeds.forEach(
+                Depth.of(1, 1, 20),
+                seed -> SimulationInternals.run(seed, 6, SimulationInternals::useSeedsAsFounders, cluster -> {
+                    var purses = new Purses(cluster, 1_000);
+                    purses.addToEach(0);
+                    cluster.advance(SETTLED);
+                    IntStream.range(0, 6).forEach(cluster::kill);
+                    for (int node = 0; node < 6; node++) {
+                        SimulationInternals.setZone(cluster, node, "zone-" + node / 2);
+                        cluster.restart(node);
+                    }
+
+                    cluster.await(Duration.ofMinutes(1), () -> !reasons(cluster).isEmpty());
+                    cluster.await(Duration.ofMinutes(2), () -> reasons(cluster).isEmpty());
+                    IntStream.range(0, 2).forEach(cluster::kill);
+
+                    purses.addToEach(5);
+                }));
+    }
+
+    @Test
     void threeSeedsInOneZoneGiveUpTwoSeatsAndThenStayPut() {
         Seeds.once(seed -> run(seed, 3, false, cluster -> {
             new Purses(cluster, 1).addToEach(0);
