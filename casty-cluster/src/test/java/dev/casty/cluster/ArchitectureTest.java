@@ -130,7 +130,6 @@ class ArchitectureTest {
                             "link",
                             "membership",
                             "messaging",
-                            "replicated.quorum",
                             "replicated.versions",
                             "shard",
                             "transport")),
