@@ -44,13 +44,19 @@ public final class Directory {
 
     /** Stores a registration unless it is outdated. Returns whether it was stored. */
     boolean merge(Registration registration, long now) {
-        var name = registration.name();
-        var known = registrations.get(name);
+        var known = registrations.get(registration.name());
         if (known == null
                 ? registration.isGone() && hasForgotten(registration.version())
                 : !registration.overrides(known)) {
             return false;
         }
+        put(registration, now);
+        return true;
+    }
+
+    /** Stores a registration, even if it is a tombstone that has expired before. */
+    void put(Registration registration, long now) {
+        var name = registration.name();
         observeVersion(registration.version());
         remove(name);
         count(registration, registration.hash());
@@ -58,7 +64,6 @@ public final class Directory {
         if (registration.isGone()) {
             tombstones.put(name, now);
         }
-        return true;
     }
 
     /** Notes a registration that other nodes hold, dropping the local entry. Returns false if that entry is newer. */

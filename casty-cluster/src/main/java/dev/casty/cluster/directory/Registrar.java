@@ -91,7 +91,9 @@ public final class Registrar implements BoundDeletions {
             return;
         }
         var known = directory.find(received.name()).orElse(null);
-        apply(received);
+        if (!apply(received) && known == null && isHostsTombstone(from.peer(), received)) {
+            directory.put(received, loop.nanoTime());
+        }
         if (known != null && !received.encoded().bound()) {
             reconcile(from.peer(), received, known);
         } else if (received.encoded().bound() && item.isReadable()) {
@@ -173,6 +175,17 @@ public final class Registrar implements BoundDeletions {
         return isHere(registration)
                 && directory.find(registration.name()).isEmpty()
                 && (!registration.encoded().bound() || directory.hasForgotten(registration.version()));
+    }
+
+    /**
+     * A host repeats an expired tombstone when a node returns with the stale entry. That entry may still be on its way to
+     * this home, and no comparison of directories would remove it, because the actor is not bound.
+     */
+    private boolean isHostsTombstone(Peer from, Registration received) {
+        return received.isGone()
+                && from.equals(received.host())
+                && !homes.isHeldByAll(received)
+                && homes.isHeldHere(received);
     }
 
     /** Applies and publishes a registration created by this node. */

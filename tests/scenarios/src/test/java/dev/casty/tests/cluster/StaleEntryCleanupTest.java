@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.Arrays;
@@ -64,23 +66,25 @@ class StaleEntryCleanupTest {
 
     @Test
     void aNodeReturningFromALongAbsenceDoesNotResurrectStoppedActors() {
-        ClusterSimulation.run(1, 3, cluster -> {
-            var last = cluster.node(2).nodeId();
-            var here = IntStream.range(0, 20)
-                    .filter(each -> !ledger(cluster.node(0), each)
-                            .ask(new Ledger.Where())
-                            .equals(last))
-                    .toArray();
-            end(cluster.node(0), IntStream.range(0, 20).filter(each -> Arrays.binarySearch(here, each) < 0));
-            cluster.advance(Duration.ofSeconds(10));
-            cluster.pause(2, true);
-            cluster.advance(Duration.ofMinutes(1));
-            end(cluster.node(0), Arrays.stream(here));
-            cluster.advance(Duration.ofMinutes(12));
-            cluster.pause(2, false);
-            cluster.advance(Duration.ofMinutes(12));
-            assertThat(knownActors(cluster)).containsOnly(0);
-        });
+        Seeds.forEach(
+                Depth.of(2, 6, 100),
+                seed -> ClusterSimulation.run(seed, 3, cluster -> {
+                    var last = cluster.node(2).nodeId();
+                    var here = IntStream.range(0, 20)
+                            .filter(each -> !ledger(cluster.node(0), each)
+                                    .ask(new Ledger.Where())
+                                    .equals(last))
+                            .toArray();
+                    end(cluster.node(0), IntStream.range(0, 20).filter(each -> Arrays.binarySearch(here, each) < 0));
+                    cluster.advance(Duration.ofSeconds(10));
+                    cluster.pause(2, true);
+                    cluster.advance(Duration.ofMinutes(1));
+                    end(cluster.node(0), Arrays.stream(here));
+                    cluster.advance(Duration.ofMinutes(12));
+                    cluster.pause(2, false);
+                    cluster.advance(Duration.ofMinutes(12));
+                    assertThat(knownActors(cluster)).containsOnly(0);
+                }));
     }
 
     @Test
