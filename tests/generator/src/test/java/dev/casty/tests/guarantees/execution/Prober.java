@@ -126,11 +126,20 @@ final class Prober {
         var histories = nodes.stream()
                 .flatMap(node -> await(node.inspector().history(actor.path())).stream())
                 .toList();
-        var numbers = histories.stream().map(Prober::lastEntry).toList();
+        var versions = histories.stream().map(Version::of).toList();
         histories.stream()
-                .max(Comparator.comparingInt((StateHistory each) -> Collections.frequency(numbers, lastEntry(each)))
+                .max(Comparator.comparingInt((StateHistory each) -> Collections.frequency(versions, Version.of(each)))
                         .thenComparingLong(Prober::lastEntry))
                 .ifPresent(history -> record(name, history.pending()));
+    }
+
+    /** A former replica may have reached the same entry number with other contents. */
+    private record Version(long lastEntry, List<String> deadLetters) {
+        static Version of(StateHistory history) {
+            var ids =
+                    history.pending().refused().stream().map(each -> each.id()).toList();
+            return new Version(Prober.lastEntry(history), ids);
+        }
     }
 
     private static long lastEntry(StateHistory history) {
