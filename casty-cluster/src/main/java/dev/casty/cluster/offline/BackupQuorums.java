@@ -24,7 +24,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What the founders had agreed on when a backup was cut, as far as its journals know. If those include a majority of the
+ * The decisions of the founders at the time when a backup was cut, as far as its journals know. If those include a majority of the
  * founders and a read quorum of every shard, they contain every acknowledged write. A backup and its restore both check
  * that here.
  */

@@ -43,13 +43,13 @@ public final class ScopeExchange {
 
     private final ShardContext context;
 
-    /** What this node stores, or has been asked to create. */
+    /** The kinds and scopes that this node stores, or has been asked to create. */
     private final ScopeSummary own = new ScopeSummary();
 
-    /** Also what its peers have said about themselves. Passing on more would keep an abandoned scope known forever. */
+    /** Also those that its peers have announced. Passing on more would keep an abandoned scope known forever. */
     private final ScopeSummary firstHand = new ScopeSummary();
 
-    /** Also what its peers have heard from others. */
+    /** Also those that its peers have heard of from others. */
     private final ScopeSummary known = new ScopeSummary();
 
     private final Set<Peer> withoutSummary = new HashSet<>();

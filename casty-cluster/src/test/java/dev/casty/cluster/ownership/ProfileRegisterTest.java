@@ -31,7 +31,7 @@ class ProfileRegisterTest {
     private final Map<String, Register> registers = new HashMap<>();
     private final List<String> writes = new ArrayList<>();
 
-    /** What each live node has announced. */
+    /** The profile that each live node has announced. */
     private final Map<Long, Optional<StoreProfile>> live = new HashMap<>();
 
     /** The live nodes of this version. */

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster's backup contains, what it refuses, and how the restored cluster relates to the old one. */
+/** Tests the contents of a cluster's backup, its refusals, and how the restored cluster relates to the old one. */
 class ClusterBackupTest {
     private static final Account.Audit AUDIT = new Account.Audit();
 
