@@ -17,12 +17,12 @@ import java.lang.annotation.Target;
  * {@link #pointOfNoReturn}. This step is undone too if an earlier attempt may have had an external effect.
  *
  * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done.
- * It is itself undone unless all were refused or withdrawn.
+ * It is itself undone unless all were refused or withdrawn, and have certainly had no effect.
  *
  * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have
  * an {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by
- * optional steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's
- * calls unless the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
+ * optional steps. A {@code StepId} or a {@link Provided} service among its parameters declares an external request,
+ * which outlasts the refusal of the step's calls unless the step has {@link #trustRefusal}.
  *
  * @since 0.1.0
  */

@@ -19,7 +19,7 @@ class SagaContractTest {
     private static final String V3 = "-Acasty.defaults=3";
 
     private static final Pattern PROPERTY = Pattern.compile(
-            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|receivers|withTransaction|pointOfNoReturn|transactional)");
+            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|withAbstractService|receivers|withTransaction|pointOfNoReturn|transactional)");
 
     private static final String SALE = """
         @Saga(refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
@@ -37,6 +37,8 @@ class SagaContractTest {
         class Bank { static long pay() { return 1; } }
         record Client(String url) { void pay() {} }
         record Route(List<TillRef> tills) {}
+        interface Ledger { void debit(); }
+        record Facade(Ledger ledger) {}
         class Base<T> { T value; }
         class Gateway extends Base<dev.casty.ActorSystem> {}
         """;
@@ -83,7 +85,12 @@ class SagaContractTest {
         @Step(trustRefusal = true) void a(dev.casty.saga.StepId id) {}    | EXTERNAL pointOfNoReturn
         @Step(optional = true) void a(SaleContext ctx) {}                 | BOTH
         Route route; @Step void a() {}                                    | BOTH pointOfNoReturn
-        @Step void a(@Provided Gateway gateway) {}                        | BOTH pointOfNoReturn
+        @Step void a(@Provided Gateway gateway) {}                        | BOTH requests pointOfNoReturn
+        @Step void a(@Provided Client client) {}                          | EXTERNAL requests pointOfNoReturn
+        @Step void a(@Provided dev.casty.ActorSystem system) {}           | BOTH pointOfNoReturn
+        @Step(undo = "nothing") void a(@Provided Client client) {}        | BOTH EXTERNAL requests
+        @Step(undo = "nothing") void a(@Provided Ledger ledger) {}        | BOTH EXTERNAL requests withAbstractService
+        @Step(undo = "nothing") void a(@Provided Facade facade) {}        | BOTH EXTERNAL requests withAbstractService
         @Step(pointOfNoReturn = true) void a(@Provided Client client) {}  | EXTERNAL requests pointOfNoReturn
         @Step(pointOfNoReturn = true) void a(@Provided Till.Pay fee) {}   | EXTERNAL pointOfNoReturn
         """)
@@ -123,6 +130,28 @@ class SagaContractTest {
             """;
 
         assertThat(properties(members.formatted(code, use))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a once ask and a further request | (SaleContext ctx, StepId id) { ONCE ONCE }
+        a once ask and a further request | (SaleContext ctx, StepId id) { ONCE CALL }
+        ''                               | (SaleContext ctx, StepId id) { ONCE }
+        sends a message to a durable     | (@Provided Ledger ledger) { ledger.debit(); }
+        ''                               | (@Provided Client client) { client.pay(); }
+        ''                               | (SaleContext ctx) { CALL }
+        """)
+    void aShapeThatLeavesAFailedStepInDoubtIsReported(String warning, String step) {
+        var source =
+                SALE.formatted(("@Step(undo = \"refund\") void a" + step + " void refund(SaleContext ctx) { CALL }")
+                        .replace("StepId", "dev.casty.saga.StepId")
+                        .replace("ONCE", "TillRef.of(ctx, 1).once(id.toString()).ask(new Till.Pay(1));")
+                        .replace("CALL", "ctx.call(TillRef.of(ctx, 1), new Till.Pay(1));"));
+
+        assertThat(new SchemaModule(temp).remarks(source, V3, UPDATE))
+                .filteredOn(each -> each.contains("[CASTY-0775]"))
+                .hasSize(warning.isEmpty() ? 0 : 1)
+                .allMatch(each -> each.contains(warning));
     }
 
     @Test

@@ -72,6 +72,10 @@ class SagaWarningsTest {
         - | @Step void a() { cents = Other.price(); } @Step void b(CTX) { ctx.clock(); } WAIT
         - | @Step void a(@Provided String region) { cents = region.length(); } WAIT
         - | @Step void a(BANK) { bank.pay(); } @Step void b() {}
+        a sends a message that Till can refuse | @Step void a(CTX) { till(ctx).send(new Pay()); }
+        a sends a message that Till can refuse | @Step void a(CTX) { TillRef.of(ctx, 1).askAsync(new Pay()); }
+        - | @Step void a(CTX) { till(ctx).send(new Note()); }
+        - | @Step void a(CTX) { till(ctx).askAsync(new Pay()).join(); }
         a makes several calls, and has no undo | @Step void a(CTX) { CALL if (cents > 0) { CALL } }
         a makes several calls, and has no undo | @Step void a(CTX) { List.of(1, 2).forEach(each -> debit(ctx)); }
         - | @Step void a(CTX) { if (cents > 0) CALL else if (cents < 0) { CALL } else CALL }

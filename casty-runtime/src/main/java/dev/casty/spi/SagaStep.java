@@ -24,6 +24,7 @@ public final class SagaStep {
     private boolean trustsRefusal;
     private boolean isRetired;
     private boolean hasRequest;
+    private boolean hasAbstractService;
     private boolean isTransactional;
     private boolean runsTransaction;
     private String replacement = "";
@@ -164,6 +165,12 @@ public final class SagaStep {
         return hasRequest;
     }
 
+    /** Marks a step with a service whose type doesn't show whether it uses actors. */
+    public SagaStep withAbstractService() {
+        hasAbstractService = true;
+        return this;
+    }
+
     /** Sets the classes of all refs to which the step sends calls or deliveries. */
     public SagaStep receivers(Class<?>... refs) {
         receivers = List.of(refs);
@@ -174,9 +181,10 @@ public final class SagaStep {
         return receivers != null;
     }
 
-    /** Returns whether the step may send calls or deliveries to a ref of this class. */
+    /** Returns whether the step may send messages to a ref of this class. */
     public boolean maySendTo(Class<?> ref) {
-        return (reach == Reach.ACTORS || reach == Reach.BOTH) && (receivers == null || receivers.contains(ref));
+        return (reach == Reach.ACTORS || reach == Reach.BOTH || hasAbstractService)
+                && (receivers == null || receivers.contains(ref));
     }
 
     public String name() {

@@ -27,6 +27,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
 import dev.casty.runtime.durable.transaction.HoldRequest;
@@ -267,7 +268,14 @@ public final class InboundMessages {
         inbound.from().types().requireReadable(table.message(number).type());
         var message = in.unpack(table.message(number));
         ignored.check(in, table.name(number), to, replies.local());
-        return withMark(inbound, to, observe(inbound, to, message));
+        var headers = TypeExchange.headers(inbound.payload());
+        var content = observe(inbound, to, message);
+        if (inbound.from().types().hasOtherVersion(table.message(number).type())
+                || ObservedMessage.wasConverted(headers)) {
+            content = replies.local().converted(content, to);
+        }
+        var mark = OriginMark.in(headers, inbound.isAsk());
+        return mark == null ? content : replies.local().marked(content, to, mark);
     }
 
     /** Hands over a {@code once} request or a call. It reads a slice, so that the payload's trailers can be found. */
@@ -279,11 +287,7 @@ public final class InboundMessages {
             var header = TaggedAsks.readHeader(in, position != null);
             int number = table.numberOf(header.messageId());
             var content = read(inbound, in, to, table, number);
-            boolean isConverted = position == null
-                    && inbound.from()
-                            .types()
-                            .hasOtherVersion(table.message(number).type());
-            var tag = new RequestTag(header.kind(), header.name(), header.number(), isConverted);
+            var tag = new RequestTag(header.kind(), header.name(), header.number());
             var reply = TaggedAsks.withStatus(table.reply(number));
             var asker = callerOf(inbound, reply, position != null);
             return delivery.test(replies.local().receivedRequest(content, to, asker, tag, position));
@@ -294,11 +298,6 @@ public final class InboundMessages {
             refuse(inbound, e);
         }
         return true;
-    }
-
-    private Object withMark(InboundMessage inbound, ActorEndpoint to, Object content) {
-        var mark = OriginMark.in(TypeExchange.headers(inbound.payload()), inbound.isAsk());
-        return mark == null ? content : replies.local().marked(content, to, mark);
     }
 
     /** Returns the message, wrapped if a message listener is observing it. */

@@ -32,7 +32,7 @@ public record OutboundMessages(
     public boolean tell(PeerLink link, Addressing addressing, ActorAddress to, MessageTable table, Object element) {
         var message = ObservedMessage.unwrap(element);
         int number = table.require(message);
-        var headers = withMark(ObservedMessage.headersOf(element), ObservedMessage.markOf(element), link);
+        var headers = withMark(headersOf(element), ObservedMessage.markOf(element), link);
         return link.send(table.message(number).type(), headers, out -> {
             out.writeByte(addressing.tellKind);
             to.write(out);
@@ -76,12 +76,18 @@ public record OutboundMessages(
         return mark == null ? headers : mark.addedTo(headers);
     }
 
+    private static Map<String, String> headersOf(Object element) {
+        var headers = ObservedMessage.headersOf(element);
+        return ObservedMessage.isConverted(element) ? ObservedMessage.withConversion(headers) : headers;
+    }
+
     private Map<String, String> headersOf(PendingAsk ask) {
+        var own = ask.isConverted() ? ObservedMessage.withConversion(ask.headers()) : ask.headers();
         var caller = ask.caller();
         if (caller == null) {
-            return DeliveryTrailer.headers(ask.headers(), ask.delivery());
+            return DeliveryTrailer.headers(own, ask.delivery());
         }
-        var headers = new LinkedHashMap<>(ask.headers());
+        var headers = new LinkedHashMap<>(own);
         headers.putFirst(ReplyOrder.CALLER, order.nameOf(caller));
         return headers;
     }

@@ -67,11 +67,14 @@ final class TaggedAsks {
             public void write(Packer out, Object value) {
                 if (value instanceof RequestStatus status) {
                     var refusal = status.refusal();
-                    out.packArrayHeader(refusal == null ? STATUS_PARTS : REFUSAL_PARTS);
+                    out.packArrayHeader((refusal == null ? STATUS_PARTS : REFUSAL_PARTS) + (status.hasAsked() ? 1 : 0));
                     out.packInt(status.kind().ordinal());
                     out.packString(status.text());
                     if (refusal != null) {
                         writeRefusal(out, refusal);
+                    }
+                    if (status.hasAsked()) {
+                        out.packBoolean(true); // earlier releases ignore it
                     }
                 } else {
                     out.packArrayHeader(REPLY_PARTS);
@@ -86,7 +89,9 @@ final class TaggedAsks {
                     return reply.read(in);
                 }
                 var kind = constant(RequestStatus.Kind.values(), in.unpackInt());
-                return new RequestStatus(kind, in.unpackString(), parts < REFUSAL_PARTS ? null : readRefusal(in));
+                var status = new RequestStatus(kind, in.unpackString(), parts < REFUSAL_PARTS ? null : readRefusal(in));
+                boolean hasAsked = parts != STATUS_PARTS && parts != REFUSAL_PARTS && in.unpackBoolean();
+                return hasAsked ? status.afterRequest() : status;
             }
         });
     }

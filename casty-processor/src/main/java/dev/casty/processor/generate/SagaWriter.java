@@ -366,8 +366,9 @@ public final class SagaWriter {
         }
         if (contract == null) {
             addInferredEffects(step, all);
-        } else if (contract.requests()) {
-            all.add(".requests()");
+        } else {
+            all.add(contract.requests() ? ".requests()" : "")
+                    .add(contract.hasAbstractService() && step.undo() != null ? ".withAbstractService()" : "");
         }
         return all.add(step.isOptional() ? ".optional()" : "")
                 .add(step.isAlwaysFinal() ? ".pointOfNoReturn()" : "")

@@ -126,8 +126,9 @@ public record SagaModel(
      * The properties of a step that follow from declarations alone.
      *
      * @param requests whether its external work outlasts the refusal of its calls
+     * @param hasAbstractService whether it has a service whose type doesn't show whether that uses actors
      */
-    public record Contract(Reach reach, boolean requests) {}
+    public record Contract(Reach reach, boolean requests, boolean hasAbstractService) {}
 
     /**
      * A step with its stable name.

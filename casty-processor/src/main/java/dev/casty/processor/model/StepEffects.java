@@ -10,21 +10,25 @@ import java.util.Set;
  * @param receivers the ref classes of all of its calls and deliveries; empty unless the list is certainly complete
  * @param asked the ref classes of all of its asks; empty unless the list is certainly complete
  * @param refusers the durable actors that visibly can refuse a message that it delivers
+ * @param unheard the same for a message that it sends without waiting for the outcome
  */
 public record StepEffects(
         SagaModel.Reach reach,
         Set<Trait> traits,
         List<ClassName> receivers,
         List<ClassName> asked,
-        List<ClassName> refusers) {
+        List<ClassName> refusers,
+        List<ClassName> unheard) {
     public static final StepEffects UNKNOWN =
-            new StepEffects(SagaModel.Reach.BOTH, Set.of(), List.of(), List.of(), List.of());
+            new StepEffects(SagaModel.Reach.BOTH, Set.of(), List.of(), List.of(), List.of(), List.of());
 
     public enum Trait {
         /** It changes more than the saga's fields. Unlike the reach, this needs evidence: unreadable code isn't enough. */
         HAS_EFFECT,
         /** It makes calls or deliveries, or passes its context to code that may. */
         MESSAGES_ACTORS,
+        /** One of those visibly goes to a durable actor. */
+        MESSAGES_DURABLE_ACTOR,
         CALLS,
         /** A single attempt can make more than one call. */
         CALLS_SEVERAL,
@@ -32,6 +36,7 @@ public record StepEffects(
         ASKS,
         /** A single attempt can make more than one ask. */
         ASKS_SEVERAL,
+        USES_REQUEST_ID,
         RUNS_TRANSACTION,
         /** Its only request is an idempotent transaction. */
         RUNS_ONLY_A_TRANSACTION,

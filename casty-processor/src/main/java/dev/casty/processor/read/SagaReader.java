@@ -229,9 +229,12 @@ public final class SagaReader {
     private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {
         var declarations = new DeclaredEffectsReader(compilation, saga);
         boolean requests = effects.takesId(step)
-                || Annotations.isSet(annotation, "pointOfNoReturn") && declarations.takesService(step);
+                || declarations.takesService(step, Annotations.isSet(annotation, "pointOfNoReturn"));
+        var reach = declarations.reach(step);
         return new SagaModel.Contract(
-                declarations.reach(step), requests && !Annotations.isSet(annotation, "trustRefusal"));
+                reach,
+                requests && !Annotations.isSet(annotation, "trustRefusal"),
+                reach == SagaModel.Reach.EXTERNAL && declarations.hasAbstractService(step));
     }
 
     private StepEffects effects(ExecutableElement method, String undo) {

@@ -1,5 +1,6 @@
 package dev.casty.processor.validate;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.SagaModel.Kind;
 import dev.casty.processor.model.SagaModel.Step;
@@ -27,6 +28,7 @@ public final class SagaWarnings {
     /** Whether the compiler requires undo methods and the runtime tracks asks, which makes several warnings obsolete. */
     private final boolean hasContract;
 
+    /** Whether the author has said that external work outlasts the step's calls. A service alone may be a lookup. */
     private final boolean declaresRequest;
 
     private SagaWarnings(List<Step> steps, Step step) {
@@ -34,7 +36,9 @@ public final class SagaWarnings {
         this.step = step;
         effects = step.effects();
         hasContract = step.contract() != null;
-        declaresRequest = step.contract() != null && step.contract().requests();
+        declaresRequest = step.contract() != null
+                && step.contract().requests()
+                && (effects.has(Trait.TAKES_ID) || step.isPointOfNoReturn());
     }
 
     /** Returns at most one warning for each step. */
@@ -59,7 +63,11 @@ public final class SagaWarnings {
         } else if (effects.has(Trait.CALLS, Trait.DELIVERS) && !declaresRequest) {
             return warn(
                     "makes both calls and deliveries",
-                    "if all of its calls are refused, it is not undone, although its deliveries are committed",
+                    hasContract
+                            ? "if all of its calls are refused, the saga waits for an operator, because its deliveries"
+                                    + " are committed"
+                            : "if all of its calls are refused, it is not undone, although its deliveries are"
+                                    + " committed",
                     "split it into a step for the calls and a later one for the deliveries");
         }
         return effects.refusers().stream()
@@ -67,7 +75,22 @@ public final class SagaWarnings {
                 .flatMap(receiver -> warn(
                         "delivers a message that " + receiver.simpleName() + " can refuse",
                         "the saga doesn't learn of a refused delivery, and continues as if it had succeeded",
-                        "send it with ctx.call, and add an @OnResult(" + receiver.simpleName() + ".class) method"));
+                        useCall(receiver)))
+                .or(this::unheardRefusal);
+    }
+
+    private Optional<Violation> unheardRefusal() {
+        return effects.unheard().stream()
+                .findFirst()
+                .flatMap(receiver -> warn(
+                        "sends a message that " + receiver.simpleName()
+                                + " can refuse, and doesn't wait for the outcome",
+                        "the saga continues as if it had succeeded, even if it is refused or lost",
+                        useCall(receiver)));
+    }
+
+    private static String useCall(ClassName receiver) {
+        return "send it with ctx.call, and add an @OnResult(" + receiver.simpleName() + ".class) method";
     }
 
     private Optional<Violation> missingUndo() {
@@ -82,7 +105,11 @@ public final class SagaWarnings {
                 && !(hasContract && step.trustsRefusal())) {
             return warn(
                     "uses a service and calls actors, but is not declared as the point of no return",
-                    "if its calls are refused, the saga is undone, although the service may have done its work",
+                    step.contract() != null && step.contract().requests()
+                            ? "if its calls are refused, the saga waits for an operator, because the service may have"
+                                    + " done its work"
+                            : "if its calls are refused, the saga is undone, although the service may have done its"
+                                    + " work",
                     "if it can't be undone, " + DECLARE + ", so that a refused call waits for an operator;",
                     "otherwise use the service in a step of its own, with an undo method that may be empty");
         } else if (isFinal(step)) {
@@ -161,6 +188,42 @@ public final class SagaWarnings {
                     "if only some of them are refused, " + undo + " reverses the refused calls too",
                     "record the results in a field, and let " + undo + " skip the refused calls;",
                     "or make each call in a step of its own");
+        }
+        return step.contract() == null ? Optional.empty() : doubtfulUndo(undo, step.contract());
+    }
+
+    /** Finds the shapes for which a failed step leaves the runtime without a verdict. */
+    private Optional<Violation> doubtfulUndo(String undo, SagaModel.Contract contract) {
+        var reversal = step.undoEffects();
+        boolean changesWithAsk = effects.has(Trait.ASKS, Trait.USES_REQUEST_ID) && !effects.has(Trait.RUNS_TRANSACTION);
+        if (changesWithAsk
+                && (effects.has(Trait.ASKS_SEVERAL) || effects.has(Trait.CALLS))
+                && (reversal.has(Trait.MESSAGES_ACTORS) || reversal.has(Trait.ASKS))) {
+            return warn(
+                    "makes a once ask and a further request",
+                    "if it fails between them, " + undo + " may reverse too much, or the saga waits for an operator",
+                    "make each change with ctx.call, in a step of its own");
+        } else if (effects.has(Trait.USES_SERVICE)
+                && !effects.has(Trait.MESSAGES_ACTORS)
+                && !effects.has(Trait.ASKS)
+                && reversal.has(Trait.MESSAGES_DURABLE_ACTOR)
+                && (contract.reach() == SagaModel.Reach.BOTH || contract.hasAbstractService())) {
+            return warn(
+                    "uses a service, and " + undo + " sends a message to a durable actor",
+                    "if the step fails, the saga can't tell whether that message reverses anything, and leaves it to"
+                            + " an operator",
+                    "let " + undo
+                            + " use only the service, and send the message from the undo method of a step of its own;",
+                    "or replace the service with ctx.call to that actor");
+        } else if (effects.has(Trait.USES_SERVICE, Trait.CALLS)
+                && !contract.requests()
+                && !step.trustsRefusal()
+                && reversal.has(Trait.USES_SERVICE)) {
+            return warn(
+                    "calls actors, and uses a service that none of its parameters declares",
+                    "if its calls are refused, " + undo + " doesn't run, although the service may have done its work",
+                    "use the service in a step of its own;",
+                    "or give the step a StepId parameter");
         }
         return Optional.empty();
     }

@@ -44,6 +44,7 @@ import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
@@ -67,8 +68,8 @@ import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -347,9 +348,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         if (element instanceof Continuation<?, ?> continuation) {
             return continuation.mark;
         }
-        return isMarked(Marks.IN_HOOK)
-                ? null
-                : ObservedMessage.markOf(element instanceof Input input ? input.observed() : element);
+        if (isMarked(Marks.IN_HOOK)) {
+            return hasCold() ? cold().startMark : null;
+        }
+        return ObservedMessage.markOf(element instanceof Input input ? input.observed() : element);
     }
 
     @Override
@@ -359,25 +361,34 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public void beforeRequest(RetryingRequest request, Ask ask) {
+        input().madeRequest(request.outcome());
         boolean isOfStep = instance instanceof SagaActor<?>
                 && hasDurableState()
                 && CellEffects.of(this).saga().takesRequest(request, ask);
-        if (!isOfStep && request.id() != null) {
-            request.setAge(ReadOnlyRule.enforcedAge(this, request.receiver(), ageOf(OnceAsks.Request.of(request))));
+        var id = request.id();
+        if (!isOfStep && id != null) {
+            long ageMillis = storesRequests()
+                    ? turn().onceAsks().add(request)
+                    : ageInMemory(request.path(), id, request.outcome());
+            request.setAge(ReadOnlyRule.enforcedAge(this, request.receiver(), ageMillis));
         }
     }
 
     @Override
-    public long beforeTransaction(String id, BooleanSupplier hasHadNoEffect) {
-        return ageOf(new OnceAsks.Request("a transaction", id, hasHadNoEffect, () -> false));
+    public long beforeTransaction(String id, Supplier<RequestOutcome> outcome) {
+        input().madeRequest(outcome);
+        return storesRequests()
+                ? turn().onceAsks().addTransaction(id, outcome)
+                : ageInMemory(OnceAsks.TRANSACTION, id, outcome);
     }
 
-    private long ageOf(OnceAsks.Request request) {
-        if (Policy.isStrict(type()) && hasDurableState()) {
-            return turn().onceAsks().add(request);
-        }
-        var key = List.of(path(), OnceAsks.scopeOf(input()), request.receiver(), request.id());
-        return environment().effects().requestAges().of(key, request.hasHadNoEffect(), wallMillis());
+    private boolean storesRequests() {
+        return Policy.isStrict(type()) && hasDurableState();
+    }
+
+    private long ageInMemory(String receiver, String id, Supplier<RequestOutcome> outcome) {
+        var key = List.of(path(), OnceAsks.scopeOf(input()), receiver, id);
+        return environment().effects().requestAges().of(key, outcome, wallMillis());
     }
 
     // ---- actions that a rollback undoes

@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.durable.Turn;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,10 +99,22 @@ final class Children {
         if (turn != null) {
             turn.onRollback(Turn.Target.HANDLE, child::requestStop);
         }
-        if (turn != null && turn.undoesEveryAction()) {
+        boolean awaitsCommit = turn != null && turn.undoesEveryAction();
+        if (!awaitsCommit || !parent.input().way().isRetried()) {
+            markStart(child);
+        }
+        if (awaitsCommit) {
             parent.hold(new Launch(child, predecessor));
         } else {
             launch(child, predecessor);
+        }
+    }
+
+    /** A retry of the running handler would start another child, whose start hook repeats this one's changes. */
+    private void markStart(Cell child) {
+        var mark = ReadOnlyRule.markForChild(parent);
+        if (mark != null && child.type().hasStartHook()) {
+            child.cold().startMark = mark;
         }
     }
 
@@ -165,6 +178,12 @@ final class Children {
         @Override
         public boolean mayReleaseEarly() {
             return true;
+        }
+
+        @Override
+        public DeferredEffect early() {
+            markStart(child);
+            return this;
         }
     }
 

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
+import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.spawn.Reactivation;
@@ -99,6 +100,10 @@ final class ColdFields {
     boolean hasMoved;
 
     volatile boolean leavesTombstone;
+
+    /** The mark for the messages of a child's start hook, if the handler that spawned it may be repeated. */
+    @Nullable
+    OriginMark startMark;
 
     /** Whether the actor's stop is complete except for the acknowledgments of its last entries. */
     boolean stopAwaitsJournal;

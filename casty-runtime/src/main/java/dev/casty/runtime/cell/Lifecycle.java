@@ -57,6 +57,9 @@ final class Lifecycle {
                 start(cell, null);
             }
         } finally {
+            if (cell.hasCold()) {
+                cell.cold().startMark = null;
+            }
             cell.leaveHook();
         }
     }

@@ -5,17 +5,17 @@ import dev.casty.runtime.actor.event.Hazard;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.durable.effects.verdict.Services;
 import dev.casty.runtime.durable.parts.AskNotes;
+import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.AskNotes.Note;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The {@code once} requests that one attempt of a repeatable turn makes before its commit. Each is stored before it is sent, because no
@@ -26,8 +26,8 @@ public final class OnceAsks {
             new Hazard("Make the same requests in every attempt, each with its own id, or use ctx.deliverTo(...) or"
                     + " ctx.call(...)");
 
-    /** How long the notes wait for an effect that is failing, or is a dead letter. */
-    private static final long EFFECT_MILLIS = TimeUnit.DAYS.toMillis(365);
+    /** Takes the place of a receiver's path. */
+    public static final String TRANSACTION = "a transaction";
 
     private final TurnHost actor;
     private final Persistence persistence;
@@ -37,19 +37,15 @@ public final class OnceAsks {
     /** This attempt's latest request for each note, by its position. */
     private final Map<Integer, Request> made = new HashMap<>();
 
-    /** The notes whose only request with a possible effect is that latest one. */
-    private final Set<Integer> added = new HashSet<>();
+    /** What was known about each of those notes before that request. */
+    private final Map<Integer, Kind> before = new HashMap<>();
 
-    /** A request or a transaction, with tests of its outcome. */
-    public record Request(String receiver, String id, BooleanSupplier hasHadNoEffect, BooleanSupplier hasSucceeded) {
-        public static Request of(RetryingRequest request) {
-            return new Request(
-                    request.path(),
-                    Objects.requireNonNullElse(request.id(), ""),
-                    request.hasHadNoEffect(),
-                    request::hasSucceeded);
-        }
-    }
+    /**
+     * A request or a transaction.
+     *
+     * @param hasServices whether a failed attempt of its receiver may have reached the outside world
+     */
+    private record Request(String receiver, String id, Supplier<RequestOutcome> outcome, boolean hasServices) {}
 
     public OnceAsks(TurnHost actor, Persistence persistence, String scope) {
         this.actor = actor;
@@ -61,36 +57,48 @@ public final class OnceAsks {
     /** Whether any attempt of a message has made a request. */
     static boolean areStored(Persistence persistence, Input input) {
         var parts = persistence.state().partsIfAny();
-        return parts != null
-                && parts.hasRequests()
-                && !new AskNotes(parts, scopeOf(input)).all().isEmpty();
+        return parts != null && parts.hasRequests() && !new AskNotes(parts, scopeOf(input)).isEmpty();
     }
 
     /** Returns a name that all attempts of a message share. */
     public static String scopeOf(Input input) {
         return input.way() == Way.ONCE
-                ? "once " + input.requestId().orElse("")
+                ? AskNotes.scopeOfRequest(input.requestId().orElse(""))
                 : input.deliveryId().orElseGet(input::effectId);
     }
 
     /** Stores a request that is about to be sent. Returns how many milliseconds ago it may have taken effect, or 0. */
-    public long add(Request request) {
+    public long add(RetryingRequest request) {
+        var id = request.id() == null ? Note.NO_ID : stored.currentId(request.path(), request.id());
+        if (request.id() != null) {
+            request.renew(id);
+        }
+        var type = request.receiver().knownType();
+        return add(new Request(request.path(), id, request.outcome(), type == null || Services.areProvidedTo(type)));
+    }
+
+    /** Like {@link #add(RetryingRequest)}, for a transaction. */
+    public long addTransaction(String id, Supplier<RequestOutcome> outcome) {
+        return add(new Request(TRANSACTION, id, outcome, false));
+    }
+
+    private long add(Request request) {
         int index = indexOf(request);
+        settle(index);
         var previous = made.put(index, request);
-        if (previous != null && previous.hasSucceeded.getAsBoolean()) {
+        if (previous != null && previous.outcome.get() == RequestOutcome.DONE && !request.id.equals(Note.NO_ID)) {
             report("has used one id for two requests to " + request.receiver + ", which handles only the first");
         }
-        if (index < notes.size() && notes.get(index).mayHaveEffect()) {
-            added.remove(index);
+        before.put(index, index < notes.size() ? notes.get(index).kind() : Kind.UNHANDLED);
+        if (index < notes.size() && notes.get(index).mayHaveChanged()) {
             return Math.max(1, actor.wallMillis() - notes.get(index).millis());
         }
-        var note = new Note(request.receiver, request.id, actor.wallMillis());
+        var note = new Note(request.receiver, request.id, actor.wallMillis(), Kind.ASKED);
         if (index < notes.size()) {
             notes.set(index, note);
         } else {
             notes.add(note);
         }
-        added.add(index);
         long expiry = expiryMillis();
         persistence.writeAhead(parts -> new AskNotes(parts, stored.scope()).setDespiteFailure(index, note, expiry));
         return 0;
@@ -108,30 +116,57 @@ public final class OnceAsks {
 
     /** The client of a {@code once} request may never repeat it, and must not do so after its retention. */
     private long expiryMillis() {
-        return actor.wallMillis() + (actor.input().way() == Way.ONCE ? 2 * actor.retentionMillis() : EFFECT_MILLIS);
+        return actor.input().way() == Way.ONCE ? actor.wallMillis() + 2 * actor.retentionMillis() : AskNotes.WITH_SCOPE;
     }
 
     /** Records the requests that have certainly had no effect, and reports those of earlier attempts that this one has left out. */
     public void attemptEnded(boolean hasSucceeded) {
+        boolean hasNewRequest = before.values().stream().anyMatch(each -> each != Kind.ASKED);
         for (int index = 0; index < notes.size(); index++) {
             var note = notes.get(index);
-            var request = made.get(index);
-            if (request == null && note.mayHaveEffect() && (hasSucceeded || !added.isEmpty())) {
+            if (!made.containsKey(index) && note.kind() == Kind.ASKED && (hasSucceeded || hasNewRequest)) {
                 report("has not repeated a once request that an earlier attempt made of " + note.receiver()
                         + ", and that no rollback has undone");
-            } else if (request != null && added.contains(index) && request.hasHadNoEffect.getAsBoolean()) {
-                notes.set(index, new Note(note.receiver(), note.id(), Note.NO_EFFECT));
-                stored.setDespiteFailure(index, notes.get(index), expiryMillis());
             }
+            settle(index);
         }
+    }
+
+    /** Records the outcome of this attempt's request for a note, if it has made one. */
+    private void settle(int index) {
+        var request = made.get(index);
+        var kind = request == null ? Kind.ASKED : kindAfter(request, Objects.requireNonNull(before.get(index)));
+        if (kind != Kind.ASKED && kind != notes.get(index).kind()) {
+            notes.set(index, notes.get(index).with(kind));
+            stored.setDespiteFailure(index, notes.get(index), expiryMillis());
+        }
+    }
+
+    /** A refusal holds for every attempt with the id, but doesn't reverse what an earlier one has asked of a service. */
+    private static Kind kindAfter(Request request, Kind earlier) {
+        boolean hasRun = earlier == Kind.ASKED || earlier == Kind.FAILED;
+        return switch (request.outcome.get()) {
+            case UNKNOWN, DONE -> Kind.ASKED;
+            case UNHANDLED -> earlier;
+            case FAILED -> earlier == Kind.ASKED ? earlier : Kind.FAILED;
+            case REFUSED -> {
+                if (earlier == Kind.ASKED && request.id.equals(Note.NO_ID)) {
+                    yield earlier; // another number of the source
+                }
+                yield hasRun && request.hasServices ? Kind.FAILED : Kind.REFUSED;
+            }
+        };
     }
 
     /** Removes the notes of a message that won't be handled again, as part of its change. */
     void complete(Input input, Ending ending) {
+        if (stored.hasAsked()) {
+            input.madeRequest(() -> RequestOutcome.UNKNOWN); // perhaps only in an earlier attempt
+        }
         boolean isRefused = ending instanceof Ending.Refused;
         if (isRefused) {
             notes.stream()
-                    .filter(Note::mayHaveEffect)
+                    .filter(Note::mayHaveChanged)
                     .findFirst()
                     .ifPresent(each -> report(
                             "has refused its message, which doesn't undo its once request to " + each.receiver()));

@@ -347,6 +347,19 @@ public final class Persistence {
         return current != null && current.hasChangedFields(actor.instance(), actor.behaviors());
     }
 
+    /** Names the first field that the running handler has changed, or returns null. */
+    @Nullable
+    String changedField() {
+        var current = state.tracker();
+        return current == null ? null : current.changedField(actor.instance());
+    }
+
+    /** Names what the running handler has changed apart from the fields. */
+    String changedPart() {
+        var current = state.tracker();
+        return current == null ? "the state" : current.changedPart();
+    }
+
     boolean hasChangedParts() {
         var current = state.tracker();
         return current != null && current.hasChangedParts();

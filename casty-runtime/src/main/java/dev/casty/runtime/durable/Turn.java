@@ -441,7 +441,13 @@ public final class Turn {
         if (mark == null || !hasChanges()) {
             return null;
         }
-        var rejection = ReadOnlyRule.changed(actor, mark, actor.path() + " with " + currentName());
+        var field = persistence.changedField();
+        var what = field != null
+                ? field
+                : isDeleting() || collected().erasure != null ? "the state" : persistence.changedPart();
+        var advice = field == null ? "" : "If that field is only a cache or a statistic, declare it transient";
+        var rejection =
+                ReadOnlyRule.changed(actor, mark, what + " of " + actor.path() + " with " + currentName(), advice);
         intents().failure = rejection;
         return rejection;
     }

@@ -289,4 +289,9 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     public Object marked(Object content, ActorEndpoint receiver, OriginMark mark) {
         return ObservedMessage.marked(content, receiver, mark, environment.clock());
     }
+
+    @Override
+    public Object converted(Object content, ActorEndpoint receiver) {
+        return ObservedMessage.converted(content, receiver, environment.clock());
+    }
 }

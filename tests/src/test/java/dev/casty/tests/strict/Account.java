@@ -4,7 +4,6 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
-import dev.casty.annotation.Provided;
 import dev.casty.annotation.RequestRetention;
 import java.time.Duration;
 
@@ -29,19 +28,18 @@ final class Account {
     record GetBalance() {}
 
     private final String owner;
-    private final Script script;
+    private final transient Script script = Script.current();
     long euros = 1_000;
 
-    Account(String owner, @Provided Script script) {
+    Account(String owner) {
         this.owner = owner;
-        this.script = script;
     }
 
     @On
     void change(Change change, AccountContext ctx) {
         if (script.areAccountsBroken) {
             throw new IllegalStateException("a bug");
-        } else if (owner.equals("closed")) {
+        } else if (owner.equals("closed") && !script.isClosedAccountOpen) {
             throw new IllegalArgumentException("closed");
         } else if (script.areAccountsPaused) {
             ctx.stash();

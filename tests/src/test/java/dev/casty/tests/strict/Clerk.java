@@ -6,10 +6,12 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 
 /** A helper that is not durable. */
-@Actor
+@Actor(refusals = IllegalArgumentException.class)
 @Keyed("clerk")
 final class Clerk {
     record Run() {}
+
+    record Reverse() {}
 
     private final Script script;
 
@@ -20,5 +22,10 @@ final class Clerk {
     @On
     void run(Run order, ClerkContext ctx) {
         script.errand.accept(ctx);
+    }
+
+    @On
+    void reverse(Reverse order, ClerkContext ctx) {
+        script.reversal.accept(ctx);
     }
 }

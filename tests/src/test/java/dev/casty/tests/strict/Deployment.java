@@ -2,6 +2,10 @@ package dev.casty.tests.strict;
 
 import dev.casty.ActorSystem;
 import dev.casty.Health;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.Operations;
+import dev.casty.inspect.RepairAction;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -11,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One simulated process or three nodes, so that each rule is tested on both. */
 record Deployment(
@@ -18,7 +23,7 @@ record Deployment(
     private static final int NODES = 3;
 
     static void alone(Consumer<Deployment> test) {
-        var script = new Script();
+        var script = Script.install();
         Simulation.run(1, new MemoryJournal(), sim -> {
             sim.provide(Script.class, script);
             test.accept(new Deployment(script, () -> List.of(sim.system()), sim::advance, sim::crash));
@@ -32,7 +37,7 @@ record Deployment(
     }
 
     static Deployment of(ClusterSimulation sim) {
-        var script = new Script();
+        var script = Script.install();
         IntStream.range(0, NODES).forEach(each -> sim.provide(each, Script.class, script));
         sim.advance(Duration.ofSeconds(10));
         return new Deployment(
@@ -60,10 +65,31 @@ record Deployment(
 
     /** Returns the hazards that any node reports. */
     String hazards() {
+        return warnings()
+                .filter(each -> each.contains("may lose or duplicate data") || each.contains("Casty has rejected"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns all reasons in the health of any node. */
+    String health() {
+        return warnings().collect(Collectors.joining("\n"));
+    }
+
+    private Stream<String> warnings() {
         return nodes.get().stream()
                 .flatMap(each -> each.health().reasons().stream())
-                .map(Health.Reason::text)
-                .filter(each -> each.contains("may lose or duplicate data"))
-                .collect(Collectors.joining("\n"));
+                .map(Health.Reason::text);
+    }
+
+    /** Applies an operator's action to every effect with a status, and returns how many there were. */
+    int repair(EffectReport.Status status, RepairAction action) {
+        var operations = system().inspector().operations();
+        var filter = EffectFilter.all().withStatus(status);
+        var listed = operations.effects(filter, "", Operations.MAX_LIMIT).toCompletableFuture();
+        advance(Duration.ofSeconds(2));
+        var effects = listed.resultNow().effects();
+        var unused = operations.repair(action, filter);
+        advance(Duration.ofSeconds(2));
+        return effects.size();
     }
 }

@@ -1,11 +1,15 @@
 package dev.casty.tests.strict;
 
 import static dev.casty.tests.strict.Script.ignoringFailure;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.RequestConflictException;
+import dev.casty.inspect.EffectReport.Status;
+import dev.casty.inspect.RepairAction;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.Resolve;
@@ -17,6 +21,7 @@ import dev.casty.tests.strict.Account.GetBalance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +73,8 @@ class ObservedSagaTest {
 
             assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
             assertThat(payers).extracting(on::gainOf).containsOnly(0L);
-            assertThat(on.hazards()).contains("keeps a part of the undo", "may not have happened");
+            assertThat(on.hazards()).isEmpty();
+            assertThat(on.health()).as("the step never addressed bob").contains("to check their dead letters");
         });
     }
 
@@ -171,13 +177,109 @@ class ObservedSagaTest {
     }
 
     @Test
-    void aCallOutsideOfTheStepsOfAnUndoneSagaIsReported() {
+    void anUnreversedCallOfTheStartIsReportedUntilAnOperatorSettlesIt() {
+        Deployment.everywhere(on -> {
+            on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
+            on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.health()).contains("to check their dead letters", "sale-1");
+
+            on.crash().run();
+            on.advance(ofMinutes(6));
+
+            assertThat(on.health()).contains("sale-1");
+            assertThat(on.repair(Status.DEAD_LETTER, RepairAction.DROP)).isOne();
+            on.advance(ofMinutes(6));
+            assertThat(on.health()).doesNotContain("sale-1");
+        });
+    }
+
+    @Test
+    void aSagaWithAnOpenReportOutlivesItsRetention() {
         Deployment.alone(on -> {
             on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
             on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
+            run(on);
+
+            on.advance(ofHours(25));
+            assertThat(on.health()).contains("sale-1");
+
+            on.repair(Status.DEAD_LETTER, RepairAction.RESEND);
+            on.advance(ofMinutes(11));
+            assertThat(on.health()).isEmpty();
+            assertThatThrownBy(() -> sale(on).ask(new GetStatus())).hasMessageContaining("has been deleted");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, -50, true", "2, 0, false"})
+    void aCallOfTheStartIsReversedByARefundBeyondThoseOfTheSteps(int refunds, long gain, boolean isReported) {
+        Deployment.alone(on -> {
+            on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
+            on.script().step = (ctx, id) -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
+            on.script().undo = (ctx, id) ->
+                    IntStream.range(0, refunds).forEach(each -> ctx.call(AccountRef.of(ctx, "ada"), new Change(50)));
+            on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
 
             assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
-            assertThat(on.hazards()).contains("outside of its steps");
+
+            assertThat(on.gainOf("ada")).isEqualTo(gain);
+            assertThat(on.health().contains("sale-1")).isEqualTo(isReported);
+        });
+    }
+
+    @Test
+    void aCorrectRefundOfAFailedStepCausesNoWarning() {
+        Deployment.everywhere(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                change(ctx, "ada", id, -50);
+                on.script().mail();
+            };
+            on.script().undo = (ctx, id) -> change(ctx, "ada", id, 50);
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+
+            assertThat(on.gainOf("ada")).isZero();
+            assertThat(on.health()).doesNotContain("ale");
+        });
+    }
+
+    @Test
+    void anUndoThatForgetsAChangeIsReported() {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                change(ctx, "ada", id, -50);
+                on.script().mail();
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+
+            assertThat(on.hazards()).contains("without a message to", "account-ada");
+        });
+    }
+
+    @Test
+    void aPlainSendOfAStepIsReported() {
+        Deployment.alone(on -> {
+            on.script().step = (ctx, id) -> AccountRef.of(ctx, "closed").send(new Change(-50));
+
+            assertThat(run(on).phase()).isEqualTo(Phase.COMPLETED);
+
+            assertThat(on.hazards()).contains("plain send", "the step pay");
+        });
+    }
+
+    @Test
+    void aRefusalThatAStepJoinsUndoesTheSaga() {
+        Deployment.alone(on -> {
+            on.script().last = ctx -> AccountRef.of(ctx, "closed")
+                    .once("a")
+                    .askAsync(new Change(-50))
+                    .join();
+
+            assertThat(run(on).reason()).isEqualTo("finish was refused: closed");
         });
     }
 

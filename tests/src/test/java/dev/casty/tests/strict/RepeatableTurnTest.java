@@ -6,6 +6,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.RepairAction;
 import dev.casty.telemetry.StuckEffect;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.ClusterSimulation;
@@ -103,9 +105,10 @@ class RepeatableTurnTest {
             on.advance(ofSeconds(1));
 
             assertPaid(on, 0, 0);
-            assertThat(on.hazards()).contains("Employer", "PayWage", "ctx.deliverTo");
+            assertThat(on.hazards()).contains("Employer", "PayWage");
 
             on.script().wage = ctx -> ctx.deliverTo(AccountRef.of(ctx, "ada")).send(new Change(100));
+            on.repair(EffectReport.Status.FAILING, RepairAction.RETRY);
             on.advance(ofSeconds(20));
             assertPaid(on, 100, 100);
         });

@@ -41,7 +41,7 @@ abstract class Sale {
         script.confirmation.accept(ctx);
     }
 
-    @Step(undo = "nothing")
+    @Step(undo = "cancel", timeout = "1m")
     void finish(SaleContext ctx) {
         script.last.accept(ctx);
     }
@@ -50,7 +50,24 @@ abstract class Sale {
         script.undo.accept(ctx, id.forUndo().toString());
     }
 
-    void nothing() {}
+    void cancel(SaleContext ctx) {
+        script.lastUndo.accept(ctx);
+    }
+
+    @OnResult(Payment.class)
+    void charged(Payment.Charge call, Result<Void> result) {}
+
+    @OnResult(Payment.class)
+    void refunded(Payment.Refund call, Result<Void> result) {}
+
+    @OnResult(Payroll.class)
+    void paid(Payroll.Pay call, Result<Void> result) {}
+
+    @OnResult(Clerk.class)
+    void ran(Clerk.Run call, Result<Void> result) {}
+
+    @OnResult(Clerk.class)
+    void reversed(Clerk.Reverse call, Result<Void> result) {}
 
     @OnResult(Account.class)
     void changed(Account.Change call, Result<Void> result) {}

@@ -2,6 +2,7 @@ package dev.casty.processor.read.saga;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SagaModel.Reach;
+import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -13,8 +14,10 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
@@ -30,19 +33,55 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
 
     /** Every step may have an external effect. It reaches actors too if a parameter or a field leads to them. */
     public Reach reach(ExecutableElement step) {
-        var injected = ElementFilter.constructorsIn(saga.getEnclosedElements()).stream()
-                .flatMap(each -> EffectsReader.provided(each).stream());
+
         var seen = new HashSet<TypeElement>();
         boolean reachesActors = leadsToActors(saga, seen)
-                || Stream.concat(step.getParameters().stream(), injected)
+                || Stream.concat(step.getParameters().stream(), injected())
                         .anyMatch(each -> leadsToActors(each.asType(), seen));
         return reachesActors ? Reach.BOTH : Reach.EXTERNAL;
     }
 
-    /** Returns whether a step has a {@code @Provided} parameter that is neither a clock nor a plain value. */
-    public boolean takesService(ExecutableElement step) {
+    private Stream<VariableElement> injected() {
+        return ElementFilter.constructorsIn(saga.getEnclosedElements()).stream()
+                .flatMap(each -> EffectsReader.provided(each).stream());
+    }
+
+    /** Returns whether a step has a service whose implementation, or that of one of its fields, is chosen at run time. */
+    public boolean hasAbstractService(ExecutableElement step) {
+        var seen = new HashSet<TypeElement>();
+        return Stream.concat(EffectsReader.provided(step).stream(), injected())
+                .anyMatch(each -> isAbstract(each.asType(), seen));
+    }
+
+    private boolean isAbstract(TypeMirror type, Set<TypeElement> seen) {
+        var element = compilation.classOf(type).filter(seen::add).orElse(null);
+        if (element == null) {
+            return false;
+        } else if (Compilation.qualifiedName(element).startsWith("java.")) {
+            return Annotations.has(element, ClassName.get(FunctionalInterface.class))
+                    || (type instanceof DeclaredType generic
+                            && generic.getTypeArguments().stream().anyMatch(each -> isAbstract(each, seen)));
+        }
+        return element.getModifiers().contains(Modifier.ABSTRACT)
+                || element.getKind().isInterface()
+                || ElementFilter.fieldsIn(element.getEnclosedElements()).stream()
+                        .anyMatch(each ->
+                                !each.getModifiers().contains(Modifier.STATIC) && isAbstract(each.asType(), seen));
+    }
+
+    /**
+     * Returns whether a step has a {@code @Provided} parameter that is neither a clock nor a plain value.
+     *
+     * @param countsRefs whether a ref or the actor system is a service too
+     */
+    public boolean takesService(ExecutableElement step, boolean countsRefs) {
         return EffectsReader.provided(step).stream()
                 .map(Element::asType)
+                .filter(each -> countsRefs
+                        || !compilation
+                                .classOf(each)
+                                .map(DeclaredEffectsReader::isHandle)
+                                .orElse(each.getKind() == TypeKind.ERROR))
                 .anyMatch(each ->
                         !InertCode.isValue(each) || compilation.isClass(each, DeclaredEffectsReader::hasOperations));
     }
@@ -57,6 +96,10 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
                         .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
                         .map(each -> each.getSimpleName().toString())
                         .anyMatch(each -> !accessors.contains(each) && !each.matches("equals|hashCode|toString"));
+    }
+
+    private static boolean isHandle(TypeElement type) {
+        return ACTOR_HANDLES.stream().anyMatch(TypeHierarchy.of(type)::contains);
     }
 
     /** An unresolved class counts, because refs and contexts are yet to be generated. */
@@ -78,7 +121,7 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
             return false;
         }
         var fields = ElementFilter.fieldsIn(type.getEnclosedElements());
-        return ACTOR_HANDLES.stream().anyMatch(TypeHierarchy.of(type)::contains)
+        return isHandle(type)
                 || fields.stream().anyMatch(each -> leadsToActors(each.asType(), seen))
                 || leadsToActors(type.getSuperclass(), seen)
                 || type.getPermittedSubclasses().stream().anyMatch(each -> leadsToActors(each, seen));

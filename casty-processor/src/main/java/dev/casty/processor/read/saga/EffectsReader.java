@@ -106,7 +106,8 @@ public final class EffectsReader {
                 Set.copyOf(traits),
                 isComplete ? refs(methods, each -> Stream.concat(each.calls(), each.deliveries())) : List.of(),
                 refs(methods, MethodEffects::asks),
-                refusers(methods));
+                refusers(methods, MethodEffects::deliveries),
+                refusers(methods, MethodEffects::unawaited));
     }
 
     private StepEffects fromParameters(ExecutableElement step, boolean takesContext) {
@@ -117,7 +118,7 @@ public final class EffectsReader {
         add(traits, Trait.USES_SERVICE, takesService);
         add(traits, Trait.TAKES_ID, takesId(step));
         var reach = Reach.of(takesContext, takesId(step) || takesService || !injected.isEmpty());
-        return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of());
+        return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of(), List.of());
     }
 
     private Set<Trait> traits(ExecutableElement step, List<SourceMember> code, boolean takesContext) {
@@ -154,6 +155,14 @@ public final class EffectsReader {
                         && !traits.contains(Trait.ASKS_SEVERAL)
                         && calls == Count.NEVER
                         && services.isEmpty());
+        add(traits, Trait.USES_REQUEST_ID, any(methods, MethodEffects::usesRequestId));
+        add(
+                traits,
+                Trait.MESSAGES_DURABLE_ACTOR,
+                methods.stream()
+                        .flatMap(each -> Stream.concat(each.calls(), each.deliveries()))
+                        .flatMap(send -> ref(send).flatMap(receivers::actorOf).stream())
+                        .anyMatch(actor -> Annotations.has(actor, KnownTypes.DURABLE)));
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
         add(traits, Trait.TAKES_ID, takesId(step));
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);
@@ -180,9 +189,9 @@ public final class EffectsReader {
                 : refs.stream().flatMap(Optional::stream).toList();
     }
 
-    private List<ClassName> refusers(List<MethodEffects> methods) {
+    private List<ClassName> refusers(List<MethodEffects> methods, Function<MethodEffects, Stream<Send>> sends) {
         return methods.stream()
-                .flatMap(MethodEffects::deliveries)
+                .flatMap(sends)
                 .flatMap(
                         send -> ref(send)
                                 .flatMap(receivers::actorOf)

@@ -96,6 +96,13 @@ final class MethodEffects {
         return words().filter(this::isAsk).mapToObj(at -> new Send(method, target(at - 1), ""));
     }
 
+    /** Returns the sends and asks whose outcome the method doesn't wait for. */
+    Stream<Send> unawaited() {
+        return words().filter(at -> (isSelected(at, "send") && !isDelivery(at - 2))
+                        || (isSelected(at, "askAsync") && !body.is(body.after(at + 1) + 1, "join", "get")))
+                .mapToObj(at -> new Send(method, target(at - 1), createdIn(at)));
+    }
+
     boolean isAsk(int at) {
         return isSelected(at, "ask", "askAsync");
     }
@@ -124,7 +131,11 @@ final class MethodEffects {
 
     /** Reads {@code Change} from {@code .send(new Account.Change(5))}. */
     private String createdMessage(int dot) {
-        var message = body.is(dot + 1, "send") ? firstArgument(dot + 1) : Tokens.NONE;
+        return body.is(dot + 1, "send") ? createdIn(dot + 1) : "";
+    }
+
+    private String createdIn(int callee) {
+        var message = firstArgument(callee);
         return message.is(0, "new") ? message.at(message.find("(") - 1) : "";
     }
 

@@ -122,6 +122,11 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return ObservedMessage.markOf(content);
     }
 
+    @Override
+    public final boolean isConverted() {
+        return ObservedMessage.isConverted(content);
+    }
+
     /** Marks an ask that has not been sent yet. A strict turn waits for it if the receiver is durable. */
     public final void mark(OriginMark mark, Clock clock) {
         content = ObservedMessage.marked(content, asked, mark, clock);

@@ -5,6 +5,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.QueueTicket;
+import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
@@ -14,10 +15,15 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Way;
 import dev.casty.spi.ActorType;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +44,9 @@ public final class DeliveredMessage extends Ask {
     private volatile @Nullable Runnable whenEnded;
     private volatile boolean isRunning;
     private boolean hasReplyTo;
+
+    /** The outcomes of the {@code once} requests that the handler of a call has made, or null if there are none. */
+    private volatile @Nullable Queue<Supplier<RequestOutcome>> requests;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -157,6 +166,22 @@ public final class DeliveredMessage extends Ask {
         return hasReplyTo;
     }
 
+    /** The sender of a call learns of the request with the outcome. */
+    @Override
+    public void madeRequest(Supplier<RequestOutcome> outcome) {
+        if (tag != null) {
+            var known = Objects.requireNonNullElseGet(requests, ConcurrentLinkedQueue<Supplier<RequestOutcome>>::new);
+            known.add(outcome);
+            requests = known;
+        }
+    }
+
+    /** Whether the handler of a call has made a {@code once} request that wasn't refused. */
+    public boolean hasAsked() {
+        var known = requests;
+        return known != null && known.stream().anyMatch(each -> each.get().mayHaveEffect());
+    }
+
     /** Notes that the handler has refused the message on purpose. */
     public void markRefused() {
         isRefused = true;
@@ -264,8 +289,13 @@ public final class DeliveredMessage extends Ask {
             return rejected;
         }
         var failure = failure();
-        return failure == null
-                ? new AttemptOutcome.Handled(result())
-                : OutcomeCodec.decode(failure, isPermanent(failure));
+        if (failure != null) {
+            return OutcomeCodec.decode(hasAsked() ? OutcomeCodec.afterRequest(failure) : failure, isPermanent(failure));
+        }
+        var reply = result();
+        return new AttemptOutcome.Handled(
+                reply instanceof RequestStatus status && status.kind() != RequestStatus.Kind.PENDING && hasAsked()
+                        ? status.afterRequest()
+                        : reply);
     }
 }

@@ -2,10 +2,10 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.ActorFailedException;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.telemetry.Descriptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +37,7 @@ public record HeldReply(
     public static HeldReply refusal(Ask ask, Throwable cause) {
         var text = cause instanceof DeclaredRefusal
                 ? ""
-                : ask.asked().path() + " answered " + Descriptions.name(ask.message()) + " with a failure: "
-                        + Descriptions.describe(cause);
+                : OutcomeCodec.describeRefusal(ask.asked().path(), ask.message(), cause);
         return refusal(ask, text, cause);
     }
 

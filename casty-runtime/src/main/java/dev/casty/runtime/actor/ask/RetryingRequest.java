@@ -19,6 +19,7 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.CurrentWay;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.OnceKey;
 import java.time.Duration;
@@ -27,7 +28,9 @@ import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +49,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
 
     private final AskEnvironment system;
     private final ActorEndpoint receiver;
-    private final RequestTag tag;
+    private RequestTag tag;
     private final long timeoutMillis;
     private final long deadline;
     private final boolean isOfRetriedHandler = CurrentWay.get().isRetried();
@@ -66,9 +69,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private @Nullable OriginMark mark;
 
     /** A separate object, so that remembering it doesn't keep the message in memory. */
-    private final AtomicBoolean hasHadNoEffect = new AtomicBoolean();
-
-    private volatile boolean hasSucceeded;
+    private final AtomicReference<RequestOutcome> outcome = new AtomicReference<>(RequestOutcome.UNKNOWN);
 
     public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Request request, Duration timeout) {
         this.system = system;
@@ -125,6 +126,11 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         return tag.kind() == RequestTag.Kind.ID ? tag.name() : null;
     }
 
+    /** Replaces the id, after an operator has retried the refused request. Must precede the first attempt. */
+    public void renew(String id) {
+        tag = new RequestTag(tag.kind(), id, tag.number());
+    }
+
     /** Makes the request fail if its id may have been forgotten within this time. Must precede the first attempt. */
     public void setAge(long millis) {
         ageMillis = millis;
@@ -135,13 +141,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         mark = origin;
     }
 
-    /** Returns a test of whether the request has been refused, or has failed in a way that rules out a change. */
-    public BooleanSupplier hasHadNoEffect() {
-        return hasHadNoEffect::get;
-    }
-
-    public boolean hasSucceeded() {
-        return hasSucceeded;
+    /** Returns a view of the outcome for any thread. */
+    public Supplier<RequestOutcome> outcome() {
+        return outcome::get;
     }
 
     /** Whether the receiver has handled the request, and will reply later. */
@@ -200,7 +202,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         if (failure instanceof AskException why) {
             failed(why);
         } else if (!(reply instanceof RequestStatus status)) {
-            hasSucceeded = true;
+            outcome.set(RequestOutcome.DONE);
             ask().complete(reply); // a late reply is not lost, because the receiver has stored it
         } else if (status.kind() == RequestStatus.Kind.PENDING) {
             mayHaveBeenProcessed = true;
@@ -223,14 +225,22 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
                     + failure.getMessage();
             ask().fail(() -> new ActorFailedException(text, failure));
         } else {
-            hasHadNoEffect.set(!failure.mayHaveBeenProcessed()
-                    || !mayHaveBeenProcessed
-                            && failure instanceof ActorFailedException
-                            && !isTemporary(failure)
-                            && !(failure.getCause() instanceof CodecException));
+            outcome.set(outcomeOf(failure));
             // Normalizing runs the application's codecs, so it is left to the caller's thread.
             ask().fail(() -> system.normalizeFailure(receiver, failure));
         }
+    }
+
+    private RequestOutcome outcomeOf(AskException failure) {
+        if (!failure.mayHaveBeenProcessed()) {
+            return RequestOutcome.UNHANDLED;
+        } else if (mayHaveBeenProcessed
+                || !(failure instanceof ActorFailedException)
+                || isTemporary(failure)
+                || failure.getCause() instanceof CodecException) {
+            return RequestOutcome.UNKNOWN;
+        }
+        return OutcomeCodec.isRefusal(failure) ? RequestOutcome.REFUSED : RequestOutcome.FAILED;
     }
 
     /** Whether the failure comes from the storage or the cluster, rather than from the actor or the message. */

@@ -76,6 +76,11 @@ public record DeliveryPosition(
         return id(sequence, previous < 0 ? -previous : number);
     }
 
+    /** Whether a string is the id of a delivery in a sequence. */
+    public static boolean isIdIn(String id, long sequence) {
+        return id.startsWith(Long.toHexString(sequence) + "-") && id.indexOf(' ') < 0;
+    }
+
     public static String id(long sequence, long firstNumber) {
         return Long.toHexString(sequence) + "-" + firstNumber;
     }

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the reason of a refusal, or the message of the caller's exception
  * @param refusal the exception of a refused call or a skipped number if it is known, marked if it is a declared refusal
+ * @param hasAsked whether the handler of a refused or withdrawn call has made a {@code once} request that wasn't refused
  */
 public record RequestStatus(
-        Kind kind, String text, @Nullable Throwable refusal) {
+        Kind kind, String text, @Nullable Throwable refusal, boolean hasAsked) {
     /** The ordinals are sent between nodes. */
     public enum Kind {
         /** There is no reply yet, so the caller should ask again. */
@@ -36,6 +37,14 @@ public record RequestStatus(
 
     public RequestStatus(Kind kind, String text) {
         this(kind, text, null);
+    }
+
+    public RequestStatus(Kind kind, String text, @Nullable Throwable refusal) {
+        this(kind, text, refusal, false);
+    }
+
+    public RequestStatus afterRequest() {
+        return new RequestStatus(kind, text, refusal, true);
     }
 
     /** Returns the status of a call that was refused with this exception. */

@@ -9,9 +9,8 @@ package dev.casty.runtime.actor.delivery;
  * @param number the position in the source, or the milliseconds left until a call's deadline. For an id, it is the
  *     caller's timeout in milliseconds if an earlier attempt may have been handled, its negation if this attempt may be
  *     shed, and otherwise 0. Earlier releases treat a negative number like 0
- * @param isConverted whether the sender's node has another version of the message's class. This is not sent
  */
-public record RequestTag(Kind kind, String name, long number, boolean isConverted) {
+public record RequestTag(Kind kind, String name, long number) {
     /** The ordinals are sent between nodes. */
     public enum Kind {
         /** A {@code once(id)} request. */
@@ -34,10 +33,6 @@ public record RequestTag(Kind kind, String name, long number, boolean isConverte
 
     /** The inquiry that the receiver holds for a while if the reply is pending. One with a name is answered at once. */
     public static final RequestTag INQUIRY = new RequestTag(Kind.INQUIRY, "", 0);
-
-    public RequestTag(Kind kind, String name, long number) {
-        this(kind, name, number, false);
-    }
 
     /** Returns the position in the source, or 0 for any other kind. */
     public long sourceNumber() {

@@ -38,7 +38,7 @@ public final class Hazards {
         var key = new Key(actorClass, hazard);
         if (!reports.containsKey(key) && reports.size() < MAX_REPORTS) {
             var text = SystemEventLog.oneLine(
-                    actorClass + " may lose or duplicate data: " + occurrence.get() + ". " + hazard.fix());
+                    actorClass + " " + hazard.consequence() + ": " + occurrence.get() + ". " + hazard.fix());
             if (reports.putIfAbsent(key, Health.Reason.warning(text, clock.instant())) == null) {
                 log.warn(text);
             }

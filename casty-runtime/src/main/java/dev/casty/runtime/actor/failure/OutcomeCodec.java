@@ -11,6 +11,8 @@ import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaStatus;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +35,20 @@ public final class OutcomeCodec {
     private static final String UNRELEASED_REPLIES = "too many replies that their callers have yet to release";
     private static final String REFUSED = "the actor refused the message: ";
 
+    private static final String REFUSED_WITH = " with a failure: ";
     private static final String REJECTED_CHANGE = "a retry could repeat a change: ";
+    private static final String AFTER_REQUEST = " (after a once request, which no rollback has undone)";
+
+    /** Part of the only violation that another attempt may not have. */
+    public static final String UNCONFIRMED = " can't confirm that a message which it has sent before an ask only reads";
 
     /** Begins the reason with which a receiver rejects a retry whose id it may have forgotten. */
     public static final String FORGOTTEN_ID = "an earlier attempt may have been handled, and its id may have ";
 
     /** Follows the name of a saga that has no state. */
     public static final String NOT_STARTED = " has not been started, or has been deleted after its end";
+
+    private static final int MAX_CAUSES = 32;
 
     private OutcomeCodec() {}
 
@@ -108,6 +117,31 @@ public final class OutcomeCodec {
         return message.startsWith(REFUSED) ? "the actor refused with " + message.substring(REFUSED.length()) : message;
     }
 
+    // ---- other refusals, and failures that are not the whole story
+
+    /** Returns the message for a refusal that the actor doesn't declare. */
+    public static String describeRefusal(String receiver, Object message, Throwable cause) {
+        return receiver + " answered " + Descriptions.name(message) + REFUSED_WITH + Descriptions.describe(cause);
+    }
+
+    /** Whether the receiver has refused the message. A failure may quote the refusal of another actor after its own text. */
+    public static boolean isRefusal(AskException failure) {
+        var text = String.valueOf(failure.getMessage());
+        int at = text.indexOf(REFUSED_WITH);
+        return decodeRefusal(failure) != null || (at >= 0 && text.indexOf(": ") > at);
+    }
+
+    /** Returns the failure of a call whose handler has made a {@code once} request that wasn't refused. */
+    public static AskException afterRequest(AskException failure) {
+        return failure instanceof ActorFailedException && failure.getCause() != null
+                ? new ActorFailedException(failure.getMessage() + AFTER_REQUEST, failure.getCause())
+                : failure;
+    }
+
+    public static boolean isAfterRequest(Throwable failure) {
+        return String.valueOf(failure.getMessage()).endsWith(AFTER_REQUEST);
+    }
+
     // ---- changes by read-only messages
 
     public static ActorFailedException encodeViolation(String violation) {
@@ -123,6 +157,19 @@ public final class OutcomeCodec {
         return failure instanceof ActorFailedException && text.startsWith(REJECTED_CHANGE)
                 ? text.substring(REJECTED_CHANGE.length())
                 : null;
+    }
+
+    /** Whether a handler has failed because of a violation that every further attempt would repeat. */
+    public static boolean isRejection(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(each -> String.valueOf(each.getMessage()))
+                .anyMatch(text -> text.contains(REJECTED_CHANGE) && !text.contains(UNCONFIRMED));
+    }
+
+    /** Whether a violation is a change, rather than a forgotten id or an unconfirmed send. */
+    public static boolean isChange(String violation) {
+        return !violation.contains(FORGOTTEN_ID) && !violation.contains(UNCONFIRMED);
     }
 
     // ---- stored reasons

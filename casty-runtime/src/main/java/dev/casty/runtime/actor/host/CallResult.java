@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param type the class of the call, as the receiver declares it
  * @param id the call's delivery id
  * @param refusal the exception with which the receiver has refused the call, if that is known
- * @param isWithdrawn whether the result is a refusal because the receiver has confirmed a withdrawal
  */
 public record CallResult(
         Class<?> receiver,
@@ -21,8 +20,7 @@ public record CallResult(
         Object call,
         Result<?> result,
         String id,
-        @Nullable Throwable refusal,
-        boolean isWithdrawn) {
+        @Nullable Throwable refusal) {
     /** Leaves out the values, which may be sensitive. */
     @Override
     public String toString() {

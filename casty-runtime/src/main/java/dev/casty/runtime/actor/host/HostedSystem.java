@@ -196,4 +196,7 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Returns a message from another node, or its wrapper, with its mark. */
     Object marked(Object content, ActorEndpoint receiver, OriginMark mark);
+
+    /** Returns the content of a message that was read from another version of its class. */
+    Object converted(Object content, ActorEndpoint receiver);
 }

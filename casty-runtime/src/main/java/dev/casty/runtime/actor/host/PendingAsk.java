@@ -36,6 +36,11 @@ public interface PendingAsk extends ReplyTo<Object> {
         return null;
     }
 
+    /** Whether this node has read the message from another version of its class. */
+    default boolean isConverted() {
+        return false;
+    }
+
     /** Returns the actor that has asked another node without blocking, and so may get the reply as a message. */
     default @Nullable HostedActor caller() {
         return null;

@@ -13,6 +13,7 @@ public final class RepeatableTurn {
 
     private int unanswered;
     private boolean hasSucceeded;
+    private volatile boolean hasSentEarly;
     private @Nullable String violation;
     private @Nullable Runnable onAnswered;
 
@@ -24,6 +25,19 @@ public final class RepeatableTurn {
 
     public String actorClass() {
         return actorClass;
+    }
+
+    /** Notes that an ask has let one of the turn's sends leave before the commit. */
+    public void sentEarly() {
+        hasSentEarly = true;
+    }
+
+    public boolean hasSentEarly() {
+        return hasSentEarly;
+    }
+
+    public String path() {
+        return path;
     }
 
     /** Returns why the turn has to fail, or null. */

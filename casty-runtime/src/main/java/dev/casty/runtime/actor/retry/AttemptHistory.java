@@ -1,5 +1,6 @@
 package dev.casty.runtime.actor.retry;
 
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -12,9 +13,25 @@ import java.util.random.RandomGenerator;
  * @param firstFailureNanos the time from which the policy's time limit counts
  * @param retryAtNanos the earliest time of the next attempt
  * @param isExhausted whether the policy allows no further attempt
+ * @param isParked whether the last attempt was rejected as a programming error. No further one is made unless an operator asks
+ *     for it, and {@code retryAtNanos} is the time at which the policy's limits end the effect
  */
 public record AttemptHistory(
-        int failures, int misses, long sinceNanos, long firstFailureNanos, long retryAtNanos, boolean isExhausted) {
+        int failures,
+        int misses,
+        long sinceNanos,
+        long firstFailureNanos,
+        long retryAtNanos,
+        boolean isExhausted,
+        boolean isParked) {
+    /** How often a parked effect is looked at. That is its stored wake time too, so another process attempts it that soon. */
+    private static final long PARKED_CHECK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    public AttemptHistory(
+            int failures, int misses, long sinceNanos, long firstFailureNanos, long retryAtNanos, boolean isExhausted) {
+        this(failures, misses, sinceNanos, firstFailureNanos, retryAtNanos, isExhausted, false);
+    }
+
     /** Returns the record of an effect that has not failed before now. */
     public static AttemptHistory none(long nowNanos) {
         return new AttemptHistory(0, 0, nowNanos, nowNanos, nowNanos, false);
@@ -29,6 +46,24 @@ public record AttemptHistory(
         return new AttemptHistory(count, misses, sinceNanos, first, retryAt, isLast);
     }
 
+    /** Parks an effect whose last failure has been added, for as long as the policy would have retried it. */
+    public AttemptHistory parked(RetryPolicy policy, long nowNanos) {
+        long nanos = Math.min(
+                policy.remainingBackoffNanos(failures), policy.timeLimitNanos() - (nowNanos - firstFailureNanos));
+        return isExhausted ? this : parkedUntil(nowNanos + nanos);
+    }
+
+    public AttemptHistory parkedUntil(long nanos) {
+        return new AttemptHistory(failures, misses, sinceNanos, firstFailureNanos, nanos, false, true);
+    }
+
+    /** Returns this history, which is exhausted if a parked effect has reached the limit of its policy. */
+    public AttemptHistory at(long nowNanos) {
+        return isParked && retryAtNanos - nowNanos <= 0
+                ? new AttemptHistory(failures, misses, sinceNanos, firstFailureNanos, retryAtNanos, true, true)
+                : this;
+    }
+
     /** Adds an attempt that failed through no fault of the handler. It causes backoff, but is never the last. */
     public AttemptHistory missed(long nowNanos, RandomGenerator random) {
         int count = increment(misses);
@@ -38,7 +73,7 @@ public record AttemptHistory(
 
     /** Returns the remaining backoff; zero or less if the next attempt may begin. */
     public long waitNanos(long nowNanos) {
-        return retryAtNanos - nowNanos;
+        return isParked ? Math.min(retryAtNanos - nowNanos, PARKED_CHECK_NANOS) : retryAtNanos - nowNanos;
     }
 
     public AttemptHistory retryingAt(long nanos) {
@@ -48,7 +83,13 @@ public record AttemptHistory(
     /** Converts the times to a clock whose readings are higher by the given amount. */
     public AttemptHistory shiftedBy(long nanos) {
         return new AttemptHistory(
-                failures, misses, sinceNanos + nanos, firstFailureNanos + nanos, retryAtNanos + nanos, isExhausted);
+                failures,
+                misses,
+                sinceNanos + nanos,
+                firstFailureNanos + nanos,
+                retryAtNanos + nanos,
+                isExhausted,
+                isParked);
     }
 
     public int total() {

@@ -120,6 +120,21 @@ public record RetryPolicy(
         return Math.min((long) (base * (1 + JITTER * random.nextDouble())), maxBackoffNanos);
     }
 
+    /** Returns the sum of the delays until the attempts are used up. */
+    long remainingBackoffNanos(int failures) {
+        if (maxAttempts == UNLIMITED) {
+            return FOREVER;
+        }
+        double sum = 0;
+        int next = failures;
+        double delay = Math.min(initialBackoffNanos * Math.pow(multiplier, next - 1), (double) maxBackoffNanos);
+        for (; next < maxAttempts && multiplier > 1 && delay > 0 && delay < maxBackoffNanos; next++) {
+            sum += delay;
+            delay = Math.min(delay * multiplier, (double) maxBackoffNanos);
+        }
+        return (long) Math.min(sum + delay * Math.max(0, maxAttempts - next), (double) FOREVER);
+    }
+
     private static long nanos(Duration duration) {
         return Math.min(TimeUnit.NANOSECONDS.convert(duration), FOREVER);
     }

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.ask.AskEnvironment;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
@@ -60,8 +61,6 @@ final class AwaitedSend extends Ask {
     }
 
     static String unconfirmed(RepeatableTurn turn) {
-        return turn
-                + " can't confirm that a message which it has sent before an ask only reads. Send that after the last"
-                + " ask";
+        return turn + OutcomeCodec.UNCONFIRMED + ". Send that after the last ask";
     }
 }

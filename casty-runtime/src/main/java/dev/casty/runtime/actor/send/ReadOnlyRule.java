@@ -5,6 +5,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.AskEnvironment;
 import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.event.EventBus;
@@ -29,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * messages, receivers pass the mark on, and the turn waits for the durable ones; see {@code docs/decisions/defaults.md}.
  */
 public final class ReadOnlyRule {
-    private static final String FIX =
-            "Use ctx.deliverTo(...) or ctx.call(...), or else once(id) with an id for each request";
-
-    private static final Hazard REPEATED_CHANGE = new Hazard(FIX + ". Version 3 of the defaults rejects such a change");
+    private static final String REJECTED = "has a handler that Casty has rejected";
+    private static final String UNIQUE_ID = "once(id), with an id that no other request to that receiver has";
+    private static final Hazard REPEATED_CHANGE = new Hazard(
+            "In that handler, use ctx.deliverTo(...) or ctx.call(...) if its actor is durable, or else " + UNIQUE_ID);
     private static final Hazard LATE_RETRY = new Hazard(
             "Check that actor, and use ctx.deliverTo(...) or ctx.call(...). Version 3 of the defaults rejects such a"
                     + " retry");
@@ -62,10 +63,26 @@ public final class ReadOnlyRule {
 
     /** Like {@link #beforeSend}, for an element that was held until its handler blocked. */
     static Object beforeEarlyRelease(ActorEndpoint receiver, Object element) {
-        return Runner.currentTask() instanceof SendingActor sender
-                        && sender.input().way().isRetried()
-                ? mark(sender, receiver, element, true)
-                : element;
+        if (!(Runner.currentTask() instanceof SendingActor sender
+                && sender.input().way().isRetried())) {
+            return element;
+        } else if (!(element instanceof Ask)) {
+            turnOf(sender).sentEarly();
+        }
+        return mark(sender, receiver, element, true);
+    }
+
+    /** Returns the mark for the start hook of a child that starts before its parent's handler can no longer be repeated, or null. */
+    public static @Nullable OriginMark markForChild(SendingActor parent) {
+        if (parent.input().way().isRetried()) {
+            return new OriginMark(turnOf(parent), false, 0);
+        }
+        var mark = parent.receivedMark();
+        return mark == null ? null : new OriginMark(mark.turn(), false, mark.hops());
+    }
+
+    private static RepeatableTurn turnOf(SendingActor sender) {
+        return Objects.requireNonNullElseGet(sender.repeatableTurn(), () -> attemptOf(sender));
     }
 
     /** Whether a held message is for its own sender, which can't handle it before the commit anyway. */
@@ -96,11 +113,24 @@ public final class ReadOnlyRule {
             return passOn(sender.environment(), sender.receivedMark(), receiver, element);
         }
         if (receiver instanceof RetryingRequest request) {
+            rejectIfGuess(sender, receiver.path());
             sender.beforeRequest(request, (Ask) element);
         }
-        var turn = Objects.requireNonNullElseGet(sender.repeatableTurn(), () -> attemptOf(sender));
-        var origin = new OriginMark(turn, isAwaited && Policy.isStrict(sender.actorType()), 0);
+        var origin = new OriginMark(turnOf(sender), isAwaited && Policy.isStrict(sender.actorType()), 0);
         return passOn(sender.environment(), origin, receiver, element);
+    }
+
+    /** Fails a saga's undo before it changes an actor on a guess. A call is refused, which makes its saga wait for an operator. */
+    private static void rejectIfGuess(SendingActor sender, String changed) {
+        if (sender.input() instanceof DeliveredMessage undo && undo.origin() instanceof OriginMark mark) {
+            var rejection = OutcomeCodec.encodeViolation(sender.path() + " would change " + changed
+                    + " to undo a step of " + mark.turn().path() + " that may not have happened");
+            if (undo.tag() != null) {
+                undo.markRefused();
+            }
+            undo.fail(sender.failureFor(rejection));
+            throw rejection;
+        }
     }
 
     /** The mark of a {@code once} request stays with its caller, and only concerns the callbacks of its future. */
@@ -166,8 +196,22 @@ public final class ReadOnlyRule {
         if (violation == null) {
             return null;
         }
-        system.eventBus().hazards().report(turn.actorClass(), REPEATED_CHANGE, () -> violation);
-        return OutcomeCodec.encodeViolation(violation + ". " + FIX);
+        var fix = OutcomeCodec.isChange(violation) ? fixFor(actor, turn) : "Check the receiver";
+        system.eventBus().hazards().report(turn.actorClass(), new Hazard(REJECTED, fix), () -> violation);
+        return OutcomeCodec.encodeViolation(violation + ". " + fix);
+    }
+
+    private static String fixFor(SendingActor actor, RepeatableTurn turn) {
+        var name = actor.actorType().name();
+        if (!actor.isDurable()) {
+            return "To make the change, have " + name + " use " + UNIQUE_ID
+                    + ", such as ctx.deliveryId() with a suffix for each request";
+        }
+        var fix =
+                "To make the change, have " + name + " use ctx.deliverTo(...), or ctx.call(...) if it needs the reply";
+        return turn.hasSentEarly()
+                ? fix + ". A plain send may change its receiver if it follows the handler's last ask or transaction"
+                : fix;
     }
 
     /** Returns the age with which to repeat a {@code once} request. Older defaults only report one beyond the retention. */
@@ -191,11 +235,20 @@ public final class ReadOnlyRule {
         return actor.input().way().isRetried() ? null : actor.receivedMark();
     }
 
-    /** Reports a change by a read-only message. Returns the exception with which it is rolled back, or null if it stays. */
-    public static @Nullable AskException changed(SendingActor receiver, OriginMark mark, String changed) {
-        var occurrence = mark.turn() + " may be repeated, and changes " + changed + " before its own commit";
+    /**
+     * Rejects or reports a change by a read-only message. Returns the exception with which it is rolled back, or null if it stays.
+     *
+     * @param advice empty, or a further sentence for the developer
+     */
+    public static @Nullable AskException changed(
+            SendingActor receiver, OriginMark mark, String changed, String advice) {
+        var occurrence = mark.turn() + " may be repeated, and changes " + changed + " before its own commit"
+                + (advice.isEmpty() ? "" : ". " + advice);
+        if (mark.isStrict() && mark.turn().reject(occurrence)) {
+            return OutcomeCodec.encodeViolation(occurrence); // the turn reports it, because it knows which fix applies
+        }
         receiver.environment().eventBus().hazards().report(mark.turn().actorClass(), REPEATED_CHANGE, () -> occurrence);
-        return mark.isStrict() && mark.turn().reject(occurrence) ? OutcomeCodec.encodeViolation(occurrence) : null;
+        return null;
     }
 
     /** Throws if the handler of a read-only message must not commit its transaction. */
@@ -203,10 +256,11 @@ public final class ReadOnlyRule {
         if (!(Runner.currentTask() instanceof SendingActor actor)) {
             return;
         }
+        rejectIfGuess(actor, "actors in a transaction");
         var mark = restrictionOf(actor);
         if (mark != null && hasId) {
             reportRelayedRequest(actor.environment(), mark);
-        } else if (mark != null && changed(actor, mark, "actors in a transaction of " + actor.path()) != null) {
+        } else if (mark != null && changed(actor, mark, "actors in a transaction of " + actor.path(), "") != null) {
             throw new IllegalStateException("the transaction was aborted, because " + mark.turn() + " may repeat it");
         }
     }

@@ -5,7 +5,8 @@ import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.turn.Receiver;
-import java.util.function.BooleanSupplier;
+import dev.casty.runtime.actor.turn.RequestOutcome;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The actor whose code sends a message, as the {@link ReadOnlyRule} sees it. Confined to the actor's thread. */
@@ -24,5 +25,5 @@ public interface SendingActor extends Receiver {
     void beforeRequest(RetryingRequest request, Ask ask);
 
     /** Like {@link #beforeRequest}, for a transaction. Returns how many milliseconds ago an earlier attempt ran it, or 0. */
-    long beforeTransaction(String id, BooleanSupplier hasHadNoEffect);
+    long beforeTransaction(String id, Supplier<RequestOutcome> outcome);
 }

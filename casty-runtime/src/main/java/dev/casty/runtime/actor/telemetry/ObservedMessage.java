@@ -6,6 +6,7 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * while the handler is still running, and doesn't write the handler's fields.
  */
 public final class ObservedMessage extends Envelope implements MessageInfo {
+    /** The header of a {@linkplain #converted converted} message that is forwarded. Earlier versions ignore it. */
+    private static final String CONVERTED = "casty.converted";
+
     /** The listeners at the time of sending, so that each context goes back to the listener that created it. */
     private final MessageListeners listeners;
 
@@ -33,6 +37,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     private @Nullable Object reply;
     private @Nullable Object lastRun;
     private @Nullable OriginMark mark;
+    private boolean isConverted;
 
     ObservedMessage(MessageListeners listeners, Kind kind, ActorInfo receiver, Object message) {
         this.listeners = listeners;
@@ -58,6 +63,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         }
         var observed = new ObservedMessage(first.listeners, first.kind, receiver, message);
         observed.context = first.context;
+        observed.isConverted = first.isConverted;
         return observed;
     }
 
@@ -66,11 +72,41 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         return element instanceof ObservedMessage observed ? observed.listeners.headers(observed.context) : Map.of();
     }
 
-    /** Returns a message or its wrapper with a mark. */
-    public static ObservedMessage marked(Object element, ActorInfo receiver, OriginMark mark, Clock clock) {
-        var wrapper = element instanceof ObservedMessage observed
+    /** Returns the headers with which a converted message is forwarded. */
+    public static Map<String, String> withConversion(Map<String, String> headers) {
+        var all = new LinkedHashMap<>(headers);
+        all.put(CONVERTED, "");
+        return all;
+    }
+
+    /** Whether a node that has forwarded a message had converted it. */
+    public static boolean wasConverted(Map<String, String> headers) {
+        return headers.containsKey(CONVERTED);
+    }
+
+    /**
+     * Returns a message or its wrapper, noting that it was read from another version of its class. It may have lost or
+     * gained components, so it can't be compared with a repetition.
+     */
+    public static ObservedMessage converted(Object element, ActorInfo receiver, Clock clock) {
+        var wrapper = wrap(element, receiver, clock);
+        wrapper.isConverted = true;
+        return wrapper;
+    }
+
+    public static boolean isConverted(@Nullable Object element) {
+        return element instanceof ObservedMessage observed && observed.isConverted;
+    }
+
+    private static ObservedMessage wrap(Object element, ActorInfo receiver, Clock clock) {
+        return element instanceof ObservedMessage observed
                 ? observed
                 : new ObservedMessage(MessageListeners.none(clock), Kind.MESSAGE, receiver, element);
+    }
+
+    /** Returns a message or its wrapper with a mark. */
+    public static ObservedMessage marked(Object element, ActorInfo receiver, OriginMark mark, Clock clock) {
+        var wrapper = wrap(element, receiver, clock);
         wrapper.mark = mark;
         return wrapper;
     }

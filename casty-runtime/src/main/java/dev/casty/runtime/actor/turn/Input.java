@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,9 @@ public interface Input {
     default @Nullable ReplyTo<Object> replyTo() {
         return null;
     }
+
+    /** Called if the handler makes a {@code once} request or runs a transaction, neither of which a rollback undoes. */
+    default void madeRequest(Supplier<RequestOutcome> outcome) {}
 
     /** Called if the handler has returned a stage. */
     default void runsUntil(CompletionStage<?> stage) {}

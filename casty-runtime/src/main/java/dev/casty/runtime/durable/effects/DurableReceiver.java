@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.DeferredSequences;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.DeduplicationTable;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,9 @@ final class DurableReceiver {
             if (deferred.contains(delivered.sequence()) && !activation.bookkeeping.isInRegularUse()) {
                 deferred.remove(delivered.sequence()); // a late closing might have to reactivate this actor
             }
+            if (delivered.previous() < 0) { // an operator has resent it
+                new AskNotes(activation.parts, delivered.delivery().id()).renewRefusedRequest("r" + delivered.number());
+            }
             return new Incoming(delivered);
         }
         return null;
@@ -69,8 +73,11 @@ final class DurableReceiver {
      */
     private void close(DeliveredMessage request) {
         var position = request.delivery();
-        activation.parts.closeSequence(
+        boolean hadNotes = activation.parts.closeSequence(
                 position.sequence(), position.mayHaveCopies(activation.generation()), activation.wallMillis());
+        if (hadNotes) {
+            activation.writeRefusal(null);
+        }
         if (!marks.hasUnwritten()) {
             activation.whenDurable(request.replyEffect(null));
             return;

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class OnceAdmission {
     private static final String OUT_OF_REACH = "it has ids in a table of requests that this journal doesn't provide."
             + " Use the PostgresJournal without a wrapper, or copy its states with casty-journal";
+
+    private static final StoredReply UNKNOWN = StoredReply.none("");
 
     private final Activation activation;
     private final RequestReceiver receiver;
@@ -121,16 +124,19 @@ final class OnceAdmission {
             receiver.fail(attempt, "can't look up the id of", e);
             return;
         }
+
         if (known != null || receiver.ids.isRecent(tag.name())) {
-            activation.whenDurable(
-                    attempt.replyEffect(hasChanged(known == null ? StoredReply.PENDING : known.reply())));
+            var reply = known == null ? StoredReply.PENDING : known.reply();
+            activation.whenDurable(attempt.replyEffect(hasChanged(reply)));
         } else if (expiry.mayHaveEvicted(tag.number()) || expiry.mayHaveExpired(tag, attempt)) {
-            activation.whenDurable(attempt.replyEffect(hasChanged(StoredReply.none(""))));
+            activation.whenDurable(attempt.replyEffect(hasChanged(UNKNOWN)));
         } else {
-            receiver.store(Request.ofId(
-                    tag.name(), expiry.retentionEndMillis(), Fingerprint.ofType(""), StoredReply.UNCHANGED));
+            // A failed attempt may have changed other actors.
+            boolean hasAsked = new AskNotes(activation.parts, AskNotes.scopeOfRequest(tag.name())).hasAsked();
+            var reply = hasAsked ? UNKNOWN : StoredReply.UNCHANGED;
+            receiver.store(Request.ofId(tag.name(), expiry.retentionEndMillis(), Fingerprint.ofType(""), reply));
             expiry.schedule();
-            activation.writeRefusal(attempt.replyEffect(false));
+            activation.writeRefusal(attempt.replyEffect(hasChanged(reply)));
         }
     }
 

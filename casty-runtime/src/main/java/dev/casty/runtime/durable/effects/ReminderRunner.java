@@ -279,6 +279,7 @@ final class ReminderRunner {
         protected void giveUp(Throwable failure, int attempts) {
             var cause = Descriptions.withRootCause(failure);
             reminders.take(reminder);
+            timer.setWithin(0); // a parked firing ends without a message, after which the next one would be queued
             var outcome = reminder.intervalMillis() == 0
                     ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause, attempts)
                     : "this tick is skipped";

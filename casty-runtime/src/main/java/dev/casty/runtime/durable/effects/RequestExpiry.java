@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.RetentionClock;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import java.util.concurrent.TimeUnit;
@@ -171,12 +172,13 @@ final class RequestExpiry {
     }
 
     void removeExpired() {
+        boolean isSwept = AskNotes.sweep(activation.parts);
         boolean hasExpired = table.removeExpired(clock.earliestMillis());
         boolean isStale = table.staleUntilMillis(graceMillis()) <= activation.wallMillis();
         if (isStale) {
             activation.turn.snapshotAtEnd();
         }
-        if (hasExpired || isStale) {
+        if (isSwept || hasExpired || isStale) {
             activation.write();
         }
         schedule();

@@ -13,8 +13,10 @@ import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Way;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.CallReplies;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +127,22 @@ public final class RequestMessage extends ReceivedEffect {
     /** Returns the request as it was added to the handler's change. */
     Request stored() {
         return Objects.requireNonNull(stored, "stored");
+    }
+
+    @Override
+    public void madeRequest(Supplier<RequestOutcome> outcome) {
+        ask.madeRequest(outcome);
+    }
+
+    /** Returns the entry of a request, which for a call records whether an attempt has asked another actor. */
+    Request withEvidence(Request entry) {
+        if (!(ask instanceof DeliveredMessage call)) {
+            return entry;
+        } else if (entry.reply().state() != StoredReply.State.DONE
+                && new AskNotes(activation.parts, call.delivery().id()).hasAsked()) {
+            call.madeRequest(() -> RequestOutcome.UNKNOWN);
+        }
+        return call.hasAsked() ? entry.afterRequest() : entry;
     }
 
     @Override
@@ -255,6 +274,7 @@ public final class RequestMessage extends ReceivedEffect {
             }
             stored = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
         }
+        stored = withEvidence(stored);
         receiver.handled(this, stored, given);
     }
 

@@ -15,11 +15,13 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
@@ -156,8 +158,9 @@ final class RequestReceiver {
             return new RequestMessage(this, activation, ask, key, new Fingerprint.OfMessage(type, type, 0));
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
+
         var fingerprint = Fingerprint.of(
-                ask.message(), codecs, number, tag.isConverted(), activation.persistence.state()::encode);
+                ask.message(), codecs, number, ask.isConverted(), activation.persistence.state()::encode);
         return new RequestMessage(this, activation, ask, key, fingerprint);
     }
 
@@ -169,6 +172,7 @@ final class RequestReceiver {
     private boolean admitsCall(RequestMessage request, DeliveredMessage call) {
         var kind = request.tag.kind();
         long last = activation.parts.marks().last(call.sequence());
+
         if (call.delivery().crossesGenerations(activation.generation())) {
             call.rejectAsOfOtherGeneration();
         } else if (kind == RequestTag.Kind.INQUIRY || call.number() <= last) {
@@ -209,12 +213,17 @@ final class RequestReceiver {
             var status = noReply(call.message(), OutcomeCodec.WITHDRAWN);
             var reply = StoredReply.none(status.text());
             long expiryMillis = expiry.ofWithdrawal();
-            expiry.put(new Request(request.key, RequestTable.IMMEDIATE, 0, expiryMillis, request.fingerprint(), reply));
+            expiry.put(request.withEvidence(
+                    new Request(request.key, RequestTable.IMMEDIATE, 0, expiryMillis, request.fingerprint(), reply)));
+            new AskNotes(activation.parts, call.delivery().id()).clear();
             activation.writeRefusal(call.replyEffect(status));
         }
     }
 
     void repeat(RequestMessage request, @Nullable Request known) {
+        if (known != null && known.hasAsked()) {
+            request.madeRequest(() -> RequestOutcome.UNKNOWN);
+        }
         if (known == null) {
             replyWithNone(request, "no reply is stored");
         } else if (RequestMessage.isOfStage(known.stamp()) && !runningStages.contains(known.stamp())) {

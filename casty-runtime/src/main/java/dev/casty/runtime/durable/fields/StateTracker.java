@@ -202,6 +202,26 @@ public final class StateTracker<A> {
         return field >= 0 && state.fields.get(field) instanceof CollectionTracker<A> tracker && tracker.isUnordered();
     }
 
+    /** Names the first field that has changed, or returns null. */
+    public @Nullable String changedField(A actor) {
+        return state.fields.stream()
+                .filter(each -> each.change(actor) != null)
+                .map(FieldTracker::label)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Names the part that has changed, if no field has. */
+    public String changedPart() {
+        var changes = state.parts == null ? null : state.parts.changes(state.encoder);
+        if (changes == null || !changes.needsEntry()) {
+            return "the behavior";
+        } else if (changes.values()[EntryWriter.partIndex(EntryWriter.REMINDERS)] != null) {
+            return "the reminders";
+        }
+        return "the deliveries, calls or events";
+    }
+
     public boolean hasChangedParts() {
         var changes = state.parts == null ? null : state.parts.changes(state.encoder);
         return changes != null && changes.needsEntry();

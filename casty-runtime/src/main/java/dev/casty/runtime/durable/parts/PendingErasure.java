@@ -120,7 +120,8 @@ public record PendingErasure(StateParts parts) {
         if (parts.hasReminders()) {
             parts.reminders()
                     .all()
-                    .filter(each -> !each.name().equals(SagaNotes.REMINDER))
+                    .filter(each -> !each.name().equals(SagaNotes.REMINDER)
+                            && !each.name().equals(SagaNotes.REPORT_REMINDER))
                     .forEach(each -> messages.add(each.message()));
         }
         // One byte is a message without components.

@@ -126,6 +126,16 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return key.startsWith(CALL);
         }
 
+        /** Whether the handler of a call has made a {@code once} request that wasn't refused. */
+        public boolean hasAsked() {
+            return isCall() && message.content() != 0;
+        }
+
+        /** Returns this call with {@link #hasAsked}, in a place that earlier releases keep but ignore. */
+        public Request afterRequest() {
+            return new Request(key, number, stamp, expiresMillis, new Fingerprint(message.type(), 0, 1), reply, caller);
+        }
+
         /** Whether this is a deferred reply that its caller must be told to fetch. */
         public boolean isUnannounced() {
             return !reply.isPending() && RequestTag.isAddress(caller);
@@ -169,6 +179,13 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     public @Nullable Request pending(StoredReplyTo replyTo) {
         var request = get(replyTo.key());
         return request != null && request.stamp() == replyTo.stamp() ? request : null;
+    }
+
+    /** Returns the keys of the runtime's own entries that begin with a prefix, without visiting any request. */
+    List<String> internalKeys(String prefix) {
+        return group(SKIPPED).answered.stream()
+                .filter(each -> each.startsWith(prefix))
+                .toList();
     }
 
     /** Whether another request can be added. Neither a pending request nor the mark of a source is ever evicted. */

@@ -1,7 +1,12 @@
 package dev.casty.runtime.durable.parts;
 
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -17,13 +22,20 @@ public record SagaNotes(StateParts parts) {
     /** The name of a saga's own reminder, whose message only names a step. */
     public static final String REMINDER = "casty.saga";
 
+    /** The name of the reminder that keeps the {@link #reports} visible. */
+    public static final String REPORT_REMINDER = REMINDER + ".report";
+
     private static final String PREFIX = RequestTable.SKIPPED + "saga";
     private static final String LEDGER = PREFIX;
     private static final String UNSAFE = PREFIX + ":unsafe";
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
     private static final String OUTSIDE_EFFECT = PREFIX + ":outside";
-    private static final String DOUBTED_CALL = PREFIX + ":doubted:";
+    private static final String UNREVERSED = PREFIX + ":unreversed";
+    private static final String PLAIN_SEND = PREFIX + ":sent";
+    private static final String GUESS = PREFIX + ":guess:";
+    private static final String REPORT = PREFIX + ":report:";
+    private static final String EXPIRED_RESULT = PREFIX + ":doubted:expired";
     private static final String RECEIVED = PREFIX + ":received:";
     private static final String HELD = PREFIX + ":held:";
     private static final String REFUSED_CALL = HELD + "call:";
@@ -34,6 +46,22 @@ public record SagaNotes(StateParts parts) {
     private static final long RUN_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     private static final long LATE_MESSAGE_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+    /** What the attempts of a call have revealed. */
+    public enum CallFact {
+        /** An attempt has failed or was cut off, and the receiver is not durable. */
+        EXTERNAL_ATTEMPT_UNFINISHED(":doubted:"),
+        /** The same for a durable receiver. */
+        ATTEMPT_UNFINISHED(":unfinished:"),
+        /** The receiver has made a {@code once} request that wasn't refused. */
+        ASKED(":asked:");
+
+        private final String prefix;
+
+        CallFact(String name) {
+            prefix = PREFIX + name;
+        }
+    }
 
     /** A call that an operator can have repeated, with its receiver's encoded address. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -155,18 +183,42 @@ public record SagaNotes(StateParts parts) {
         return note != null && note.state() == StoredReply.State.REFUSED;
     }
 
-    /** Records, between two handlers, that a call may have taken effect before it was refused. */
-    public void doubt(String id) {
-        parts.requests()
-                .note(DOUBTED_CALL + id, Request.internal(DOUBTED_CALL + id, WakeTime.NEVER, StoredReply.none("")));
+    /** Records a fact between two handlers. It is written no later than the call's outcome. */
+    public void add(String call, CallFact fact) {
+        if (!has(call, fact)) {
+            var key = fact.prefix + call;
+            parts.requests().note(key, Request.internal(key, WakeTime.NEVER, StoredReply.none("")));
+        }
     }
 
-    public boolean isDoubted(String id) {
-        return get(DOUBTED_CALL + id) != null;
+    public boolean has(String call, CallFact fact) {
+        return get(fact.prefix + call) != null;
     }
 
-    public void clearDoubt(String id) {
-        set(DOUBTED_CALL + id, null);
+    /** Forgets what is known about a call whose result has been handled. */
+    public void callEnded(String call) {
+        for (var each : CallFact.values()) {
+            set(each.prefix + call, null);
+        }
+        set(GUESS + call, null);
+    }
+
+    /** Records that a call or a delivery undoes work that may not have happened. */
+    public void markAsGuess(String id) {
+        set(GUESS + id, StoredReply.none(""));
+    }
+
+    public boolean isGuess(String id) {
+        return get(GUESS + id) != null;
+    }
+
+    /** Sets whether the current step has asked for the result of a saga that no longer exists. */
+    public void setExpiredResult(boolean hasAsked) {
+        set(EXPIRED_RESULT, hasAsked ? StoredReply.none("") : null);
+    }
+
+    public boolean hasExpiredResult() {
+        return get(EXPIRED_RESULT) != null;
     }
 
     public void addRefusedCall(CallTable.Call call) {
@@ -183,6 +235,51 @@ public record SagaNotes(StateParts parts) {
 
     public void clearRefusedCalls() {
         clear(REFUSED_CALL);
+    }
+
+    // ---- doubts that don't stop the saga
+
+    /** Returns the receivers that the start or an awaited message has called, once for each change that is yet to be reversed. */
+    public List<String> unreversed() {
+        var note = get(UNREVERSED);
+        var receivers = new ArrayList<String>();
+        var in = new Unpacker(
+                Unpooled.wrappedBuffer(note == null ? new byte[0] : note.value().bytes()));
+        while (in.hasRemaining()) {
+            receivers.add(in.unpackString());
+        }
+        return receivers;
+    }
+
+    public boolean hasUnreversed() {
+        return get(UNREVERSED) != null;
+    }
+
+    public void setUnreversed(List<String> receivers) {
+        var out = new Packer(Unpooled.buffer());
+        receivers.forEach(out::packString);
+        set(UNREVERSED, receivers.isEmpty() ? null : StoredReply.ofBytes(ByteBufUtil.getBytes(out.buffer())));
+    }
+
+    /** Returns the last step that has sent a durable actor a message whose outcome the saga never learns, or null. */
+    public @Nullable String stepWithPlainSend() {
+        var note = get(PLAIN_SEND);
+        return note == null ? null : note.reason();
+    }
+
+    public void setStepWithPlainSend(@Nullable String step) {
+        set(PLAIN_SEND, step == null ? null : StoredReply.none(step));
+    }
+
+    /** Returns the ids of the dead letters that an operator has to check. */
+    public List<String> reports() {
+        return withPrefix(REPORT).stream()
+                .map(each -> each.key().substring(REPORT.length()))
+                .toList();
+    }
+
+    public void setReport(String deadLetter, boolean isOpen) {
+        set(REPORT + deadLetter, isOpen ? StoredReply.none("") : null);
     }
 
     // ---- erasure and deletion

@@ -158,6 +158,9 @@ public final class StateParts {
     /** Removes a stashed message, as part of the running handler's change. */
     public void removeStashed(DurableStash.Item item) {
         stash().remove(item);
+        if (!item.isReply()) {
+            new AskNotes(this, item.id()).clear();
+        }
         if (!hasStashedMessages() && hasMarks()) {
             marks().pin(STASH_PIN, false);
         }
@@ -327,12 +330,34 @@ public final class StateParts {
         }
     }
 
-    /** Removes the replies of a sequence that its sender has closed, and closes or removes its mark. */
-    public void closeSequence(long sequence, boolean mayHaveCopies, long nowMillis) {
+    /**
+     * Returns whether the effect with this id may be attempted again. Only the closing of its sequence rules that out for a
+     * delivery from another actor.
+     */
+    boolean mayAttempt(String effectId) {
+        int at = effectId.lastIndexOf('@');
+        if (at >= 0) {
+            var reminder = hasReminders() ? reminders().withFailureKey(effectId.substring(0, at)) : null;
+            return reminder != null && effectId.endsWith("@" + reminder.dueMillis());
+        }
+        var id = effectId.substring(0, Math.max(0, effectId.indexOf(' ')));
+        return id.isEmpty()
+                || (hasCalls() && calls().get(id) != null)
+                || (hasStash() && stash().get(id) != null)
+                || (hasOutbox() && (outbox().findPending(id) != null || outbox().findDeadLetter(id) != null));
+    }
+
+    /**
+     * Removes the replies of a sequence that its sender has closed, and closes or removes its mark.
+     *
+     * @return whether that has removed the notes of a delivery, which needs an entry
+     */
+    public boolean closeSequence(long sequence, boolean mayHaveCopies, long nowMillis) {
         marks().close(sequence, mayHaveCopies, nowMillis);
         if (hasRequests()) {
             requests().releaseUpTo(sequence, Long.MAX_VALUE);
         }
+        return AskNotes.sequenceClosed(this, sequence);
     }
 
     /** Returns the time at which the actor has to be reactivated. */

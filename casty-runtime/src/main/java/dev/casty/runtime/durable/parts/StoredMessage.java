@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.durable.format.StoredNames;
 import dev.casty.runtime.durable.raw.MessageReader;
 import dev.casty.runtime.durable.raw.OriginalForm;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
@@ -98,6 +99,13 @@ public record StoredMessage(
             throw new CodecException(receiver.name() + " no longer accepts " + type + " messages");
         }
         return decode(codecs, number, surroundings);
+    }
+
+    /** Whether {@link #decode} converts the message from another version of its class. */
+    public boolean isOfOtherVersion(ActorType<?, ?> receiver) {
+        var current = receiver.codecs().signature(MessageCodecs.numberOfStored(receiver, className()));
+        return !signature.equals(current)
+                && !Signatures.withoutMarks(signature).equals(Signatures.withoutMarks(current));
     }
 
     /**

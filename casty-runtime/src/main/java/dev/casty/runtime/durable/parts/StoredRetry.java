@@ -38,7 +38,7 @@ public record StoredRetry(
     }
 
     void write(Packer out) {
-        out.packArrayHeader(VALUES);
+        out.packArrayHeader(attempts.isParked() ? VALUES + 1 : VALUES);
         out.packString(key);
         out.packString(receiver);
         out.packString(message);
@@ -49,7 +49,10 @@ public record StoredRetry(
         out.packInt(attempts.misses());
         out.packLong(attempts.sinceNanos());
         out.packLong(attempts.firstFailureNanos());
-        out.packLong(attempts.retryAtNanos());
+        out.packLong(attempts.waitNanos(0));
+        if (attempts.isParked()) {
+            out.packLong(attempts.retryAtNanos()); // earlier releases skip it
+        }
     }
 
     static StoredRetry read(Unpacker in) {
@@ -63,9 +66,14 @@ public record StoredRetry(
                 in.unpackLong(),
                 new AttemptHistory(
                         in.unpackInt(), in.unpackInt(), in.unpackLong(), in.unpackLong(), in.unpackLong(), false));
-        for (int left = length - VALUES; left > 0; left--) {
+        if (length == VALUES) {
+            return retry;
+        }
+        var parked = retry.attempts.parkedUntil(in.unpackLong());
+        for (int left = length - VALUES - 1; left > 0; left--) {
             in.skip();
         }
-        return retry;
+        return new StoredRetry(
+                retry.key, retry.receiver, retry.message, retry.cause, retry.process, retry.storedMillis, parked);
     }
 }

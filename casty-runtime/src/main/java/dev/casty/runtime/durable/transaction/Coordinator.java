@@ -320,8 +320,10 @@ final class Coordinator implements TransactionTarget {
                         + " in an actor that is not durable");
         } else if (way.isRetried() && !attempt.hasId()) {
             throw new IllegalStateException(
-                    "the transaction was aborted, because the handler that runs it may be repeated: use once(id), with"
-                        + " ctx.deliveryId(), ctx.requestId(), ctx.reminderTime() or the event's position in the id");
+                    "the transaction was aborted, because the handler that runs it may be repeated: use once(id), and"
+                            + " build the id from the actor's path, ctx.self().path(), together with ctx.deliveryId(),"
+                            + " ctx.requestId(), or a reminder's name and ctx.reminderTime(). In a projection, use its"
+                            + " name, and the event's emitter and position");
         }
         ReadOnlyRule.beforeTransactionCommits(attempt.hasId());
     }

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
@@ -114,7 +115,7 @@ final class Hold {
     private Portable<StepResult> perform(Portable<Step> encoded) {
         Step step;
         try {
-            step = encoded.value(bytes -> format().readStep(bytes, this::observe));
+            step = encoded.value(bytes -> format().readStep(bytes, this::contentOf));
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
             state.giveUp();
             return portable(new Step.Wait(), failure("can't read the message", e));
@@ -136,11 +137,12 @@ final class Hold {
         return new Failed(Kind.PERMANENT, path() + " " + problem + ": " + Descriptions.describe(cause), cause);
     }
 
-    private Object observe(Object message, Map<String, String> headers) {
+    private Object contentOf(Object message, Map<String, String> headers, boolean isConverted) {
         var listeners = holds.system.listeners().messages();
-        return Objects.requireNonNullElse(
+        var content = Objects.requireNonNullElse(
                 listeners == null ? null : listeners.arrived(MessageInfo.Kind.ASK, turn.actor(), message, headers),
                 message);
+        return isConverted ? ObservedMessage.converted(content, turn.actor(), holds.system.clock()) : content;
     }
 
     /** Returns null if the participant has to give up. */

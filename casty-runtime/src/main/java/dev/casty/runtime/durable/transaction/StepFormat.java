@@ -13,7 +13,6 @@ import io.netty.buffer.Unpooled;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -68,12 +67,21 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
         });
     }
 
-    /** {@code observe} gets a message and its headers, and returns the content of its step. */
-    Step readStep(byte[] bytes, BiFunction<Object, Map<String, String>, Object> observe) {
+    /** Turns a message that has arrived into the content of its step. */
+    @FunctionalInterface
+    interface Arrival {
+        Object contentOf(Object message, Map<String, String> headers, boolean isConverted);
+    }
+
+    Step readStep(byte[] bytes, Arrival arrival) {
         var in = reader(bytes);
         return switch (in.unpackInt()) {
             case WAIT -> in.hasRemaining() ? new Step.WaitForQuery() : new Step.Wait();
-            case HANDLE -> new Step.Handle(observe.apply(readValue(in).decode(type, surroundings), readHeaders(in)));
+            case HANDLE -> {
+                var stored = readValue(in);
+                var message = stored.decode(type, surroundings);
+                yield new Step.Handle(arrival.contentOf(message, readHeaders(in), stored.isOfOtherVersion(type)));
+            }
             case CONFIRM -> new Step.Confirm();
             case PREPARE -> new Step.Prepare();
             case PREPARE_ANSWERS -> new Step.PrepareAnswers();

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.send.TransactionBlock;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
@@ -112,8 +113,15 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
                     ? ReadOnlyRule.enforcedAge(
                             actor,
                             (ActorEndpoint) participants.getFirst().target(),
-                            actor.beforeTransaction(id, () -> outcome == Outcome.ABORTED || outcome == Outcome.REFUSED))
+                            actor.beforeTransaction(id, this::requestOutcome))
                     : 0;
+        }
+
+        /** A transaction has no id to renew, so its refusal counts like an abort. */
+        private RequestOutcome requestOutcome() {
+            return outcome == Outcome.ABORTED || outcome == Outcome.REFUSED
+                    ? RequestOutcome.UNHANDLED
+                    : RequestOutcome.UNKNOWN;
         }
 
         <T extends @Nullable Object> T run(Function<Transaction, T> block) {

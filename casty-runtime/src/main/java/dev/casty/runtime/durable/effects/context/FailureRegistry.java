@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the failing deliveries, replies and reminders of all actors in a system. An effect that has been failing for a
- * minute is stuck, and is reported at growing intervals. Thread-safe; it never calls a {@link FailureTracker} while it
+ * minute or is parked is stuck, and is reported at growing intervals. Thread-safe; it never calls a {@link FailureTracker} while it
  * holds its own lock.
  */
 final class FailureRegistry {
@@ -88,7 +88,8 @@ final class FailureRegistry {
         long now = platform.clock().nanoTime();
         return snapshot().stream()
                 .flatMap(actor -> actor.all().stream()
-                        .filter(each -> now - each.attempts().sinceNanos() >= STUCK_NANOS)
+                        .filter(each -> each.attempts().isParked()
+                                || now - each.attempts().sinceNanos() >= STUCK_NANOS)
                         .map(each -> describe(actor, each, now)))
                 .sorted(Comparator.comparing(StuckEffect::age).reversed())
                 .toList();

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class FailureTracker {
     /** An exception's message may contain a whole response. */
     private static final int MAX_CAUSE_LENGTH = 2_000;
+
+    private static final String PARKED = "it is not retried until the process restarts or an operator retries it: ";
 
     private static final String ERASED_CAUSE = "(erased)";
 
@@ -114,10 +117,23 @@ public final class FailureTracker {
         return failing.size();
     }
 
-    /** Records a failure of the handler. */
+    /** Records a failure of the handler. A rejection is parked, because each attempt would repeat the work that precedes it. */
     public AttemptHistory failed(Subject subject, RetryPolicy policy, boolean isPermanent, Throwable cause) {
-        var text = Descriptions.withRootCause(cause);
-        return update(subject, text, before -> before.failed(policy, isPermanent, now(), system.random()));
+        boolean isRejection = OutcomeCodec.isRejection(cause);
+        return update(subject, (isRejection ? PARKED : "") + Descriptions.withRootCause(cause), before -> {
+            var attempts = before.failed(policy, isPermanent, now(), system.random());
+            return isRejection ? attempts.parked(policy, now()) : attempts;
+        });
+    }
+
+    /** Returns the history of a parked effect, which is exhausted once its policy ends it, or null for any other. */
+    public @Nullable Failing ifParked(String key) {
+        var known = isEmpty ? null : of(key);
+        if (known == null || !known.attempts().isParked()) {
+            return null;
+        }
+        update(known.subject(), known.lastCause(), before -> before.at(now()));
+        return of(key);
     }
 
     /** Records an attempt that failed through no fault of the handler. */
@@ -238,7 +254,9 @@ public final class FailureTracker {
 
     private Failing fromStored(StoredRetry stored) {
         var subject = new Subject(stored.key(), stored.receiver(), stored.message());
-        return new Failing(subject, stored.attemptsAt(now(), system.clock().wallMillis()), stored.cause(), 0);
+        var attempts = stored.attemptsAt(now(), system.clock().wallMillis());
+        boolean hasRestarted = attempts.isParked() && stored.process() != system.processId;
+        return new Failing(subject, hasRestarted ? attempts.retryingAt(now()) : attempts, stored.cause(), 0);
     }
 
     private StoredRetry toStored(Failing effect) {

@@ -126,6 +126,16 @@ public final class Inbox {
             item.undecodable(e);
             return false;
         }
+        var parked = activation.failures.isEmpty()
+                ? null
+                : activation.failures.ifParked(item.subject().key());
+        if (parked != null && parked.attempts().isExhausted()) {
+            giveUp(
+                    item,
+                    new IllegalStateException(parked.lastCause()),
+                    parked.attempts().total());
+            return false;
+        }
         item.place = Place.QUEUED;
         activation.host.enqueueFirst(item);
         return true;
@@ -147,12 +157,16 @@ public final class Inbox {
                 : activation.failures.failed(subject, policy, isLast, cause);
         heldBack.addAll(item.channels());
         if (attempts.isExhausted()) {
-            activation.failures.clear(subject.key());
-            remove(item.source);
-            item.giveUp(cause, attempts.total());
-            activation.runInTurn(this::resume);
+            giveUp(item, cause, attempts.total());
         } else if (item.waitsHere()) {
             retryWithin(item, attempts.waitNanos(activation.nanoTime()));
         }
+    }
+
+    private void giveUp(InboxItem item, Throwable cause, int attempts) {
+        activation.failures.clear(item.subject().key());
+        remove(item.source);
+        item.giveUp(cause, attempts);
+        activation.runInTurn(this::resume);
     }
 }

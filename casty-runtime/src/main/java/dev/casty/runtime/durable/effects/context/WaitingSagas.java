@@ -20,6 +20,13 @@ public final class WaitingSagas {
     public static final String LACKS_STEP =
             "another running release has a step that this one lacks. Finish the rollout, or roll it back";
 
+    /** The reason of a saga that has gone on, or has ended, in spite of a doubt. */
+    public static final String UNSETTLED =
+            "may have left work half done. Check its dead letters, and resend or drop them";
+
+    /** Precedes the path of such a saga, which may be waiting for another reason too. */
+    private static final String UNSETTLED_KEY = "?";
+
     private static final Duration GRACE = Duration.ofMinutes(1);
     private static final int MAX_LISTED = 10_000;
 
@@ -36,7 +43,7 @@ public final class WaitingSagas {
             return new StuckEffect(
                     path,
                     path,
-                    step.isEmpty() ? "its end" : "the step " + step,
+                    reason.equals(UNSETTLED) ? "a dead letter" : step.isEmpty() ? "its end" : "the step " + step,
                     0,
                     Duration.between(since, now),
                     reason);
@@ -48,10 +55,24 @@ public final class WaitingSagas {
     }
 
     public synchronized void report(String path, String step, String reason, Instant since) {
-        reports.putLast(path, new Report(path, step, reason, since, clock.nanoTime()));
+        put(path, new Report(path, step, reason, since, clock.nanoTime()));
+    }
+
+    /** Lists a saga with a dead letter that an operator has to check. Returns whether it is new here. */
+    public synchronized boolean reportUnsettled(String path, Instant since) {
+        return put(UNSETTLED_KEY + path, new Report(path, "", UNSETTLED, since, clock.nanoTime()));
+    }
+
+    public synchronized void settle(String path) {
+        reports.remove(UNSETTLED_KEY + path);
+    }
+
+    private boolean put(String key, Report report) {
+        boolean isNew = reports.putLast(key, report) == null;
         if (reports.size() > MAX_LISTED) {
             reports.pollFirstEntry();
         }
+        return isNew;
     }
 
     public synchronized boolean contains(String path) {
@@ -74,6 +95,10 @@ public final class WaitingSagas {
     }
 
     static String awaitedBy(StuckEffect saga) {
-        return saga.lastCause().equals(LACKS_STEP) ? "a release that has their next step" : "an operator";
+        return switch (saga.lastCause()) {
+            case LACKS_STEP -> "a release that has their next step";
+            case UNSETTLED -> "an operator to check their dead letters";
+            default -> "an operator";
+        };
     }
 }

@@ -16,7 +16,6 @@ import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.OutboxEntry;
-import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import java.time.Duration;
@@ -57,6 +56,7 @@ public final class CallSender {
     final CallTable table;
     final ReplyReleases releases;
     final PromiseChecks checks;
+    final CallEvidence evidence;
 
     /** Receives the delivery id of each call that has ended without an answer. */
     final Consumer<String> withdraw;
@@ -78,6 +78,7 @@ public final class CallSender {
         table = activation.parts.calls();
 
         releases = new ReplyReleases(activation);
+        evidence = new CallEvidence(activation);
         checks = new PromiseChecks(activation, open.values());
         recovered = table.all().stream().map(each -> new OpenCall(this, each)).toList();
         recovered.forEach(each -> open.put(each.id, each));
@@ -210,32 +211,25 @@ public final class CallSender {
         if (isDurable) {
             releases.attemptEnded(attempt.delivery.entry.sequence(), attempt.destination, result);
         }
+        var call = open.get(attempt.delivery.entry.id());
+        if (call != null && call.needsCertainty() && failure != null && !(failure instanceof NoReplyException)) {
+            boolean isPermanent = result instanceof AttemptOutcome.Failed failed && failed.isPermanent();
+            evidence.attemptFailed(call.id, failure, isPermanent, isDurable);
+        }
         if (failure instanceof NoReplyException) {
             reply = new RequestStatus(RequestStatus.Kind.NO_REPLY, "");
         } else if (result instanceof AttemptOutcome.Failed(var thrown, var isPermanent) && isPermanent && !isDurable) {
             // A durable receiver refuses with a status instead, once the refusal is committed.
             var cause = Objects.requireNonNullElse(thrown.getCause(), thrown);
-            doubtIfRetried(attempt.delivery);
+
             reply = RequestStatus.refused(Objects.requireNonNullElse(OutcomeCodec.decodeRefusal(thrown), cause));
         } else if (failure != null) {
             return result instanceof AttemptOutcome.Failed ? new AttemptOutcome.Failed(failure, false) : result;
         }
-        var call = open.get(attempt.delivery.entry.id());
         if (call != null) {
             call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
         }
         return AttemptOutcome.Handled.ACKNOWLEDGED;
-    }
-
-    /** A receiver that is not durable stands for an external system, where a failed attempt may have taken effect. */
-    private void doubtIfRetried(PendingDelivery delivery) {
-        var call = open.get(delivery.entry.id());
-        if (call != null
-                && call.isPending()
-                && call.needsCertainty()
-                && (delivery.hasLostAttempt || activation.failures.isFailing(call.id))) {
-            new SagaNotes(activation.parts).doubt(call.id);
-        }
     }
 
     /** Called if the receiver of a call has stopped for good. */
@@ -290,9 +284,8 @@ public final class CallSender {
             recovered = List.of();
             var undelivered = activation.parts.outbox().sequences().stream()
                     .flatMap(each -> each.pending().stream())
-                    .map(OutboxEntry::id)
-                    .collect(Collectors.toSet());
-            calls.forEach(each -> each.resume(undelivered.contains(each.id)));
+                    .collect(Collectors.toMap(OutboxEntry::id, each -> each, (first, second) -> first));
+            calls.forEach(each -> each.resume(undelivered.get(each.id)));
         }
         if (recovered.isEmpty()) {
             checks.runIfDue();

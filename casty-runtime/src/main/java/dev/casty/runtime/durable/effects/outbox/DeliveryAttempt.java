@@ -7,7 +7,10 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,13 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, sender.activation.system.events(), this)
                 .withTag(entry.message().isCall() ? sender.calls().tagOf(entry, receiver) : null);
+        var activation = sender.activation;
+        if (!destination.channel.isPipelined()
+                && activation.isSaga()
+                && new SagaNotes(activation.parts).isGuess(entry.id())) {
+            var undo = new RepeatableTurn(activation.type().actorClass().getName(), "", activation.path);
+            message.mark(new OriginMark(undo, false, 0), activation.system.clock());
+        }
         return this;
     }
 

@@ -198,7 +198,9 @@ final class DeliveryRetries {
         destination.parkedUntilMillis = WakeTime.NEVER;
         sender.interruptParking();
         var head = destination.channel.head();
-        if (head == null || !destination.hasStopped) {
+        if (head != null && staysParked(destination, head)) {
+            return;
+        } else if (head == null || !destination.hasStopped) {
             destination.channel.resume();
             sender.sendNext(destination);
             return;
@@ -214,6 +216,24 @@ final class DeliveryRetries {
         });
         var storedSpec = head.entry.sequence().storedSpec();
         activation.receivers.locate(destination.receiver, destination.type, storedSpec, onFound);
+    }
+
+    /** Returns whether a rejected delivery must not be attempted. It is given up once its policy would have ended it. */
+    private boolean staysParked(Destination destination, PendingDelivery head) {
+        var parked = head.givingUpFor != null || activation.failures.isEmpty()
+                ? null
+                : activation.failures.ifParked(head.entry.id());
+        if (parked == null || sender.isWithdrawn(head)) {
+            return false;
+        } else if (!parked.attempts().isExhausted()) {
+            backOff(destination, parked.attempts().waitNanos(activation.nanoTime()));
+            return true;
+        }
+        giveUp(destination, head, parked.lastCause(), parked.attempts());
+        if (head.finalFailure != null) {
+            sender.advance(destination);
+        }
+        return head.finalFailure != null;
     }
 
     /**

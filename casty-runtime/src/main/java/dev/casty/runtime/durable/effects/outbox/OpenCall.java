@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.runtime.time.ExponentialBackoff;
@@ -144,11 +145,15 @@ final class OpenCall {
         scheduleDeadline();
     }
 
-    void resume(boolean isUndelivered) {
+    /** Takes the call's entry in the outbox, or null if its delivery is confirmed. */
+    void resume(@Nullable OutboxEntry undelivered) {
+        if (undelivered != null && sender.table.get(id) != null && needsCertainty()) {
+            sender.evidence.recovered(undelivered, hasDurableReceiver());
+        }
         if (isPending()) {
             extendGrace(activation.nanoTime() + RECOVERY_GRACE_NANOS);
             scheduleDeadline();
-            if (!isUndelivered && !isPromised()) {
+            if (undelivered == null && !isPromised()) {
                 inquire();
             }
         } else if (sender.table.get(id) != null) {
@@ -224,6 +229,9 @@ final class OpenCall {
     }
 
     private void answered(@Nullable Object reply, boolean wasPolling) {
+        if (reply instanceof RequestStatus status && needsCertainty()) {
+            sender.evidence.answered(id, status);
+        }
         if (!(reply instanceof RequestStatus status)) {
             resolve(encode(reply));
         } else if (status.kind() == RequestStatus.Kind.REFUSED) {

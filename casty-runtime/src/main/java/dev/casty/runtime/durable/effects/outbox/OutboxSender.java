@@ -15,6 +15,7 @@ import dev.casty.runtime.durable.effects.context.Bookkeeping;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.spi.GeneratedRef;
 import java.util.List;
@@ -120,6 +121,11 @@ public final class OutboxSender implements Bookkeeping.Sender {
         deliver(to, message, encode(to, message), kind, timeoutMillis);
     }
 
+    /** Like {@link #deliver}, for an undo of work that may not have happened. The receiver must not change a durable actor. */
+    public void deliverGuess(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        deliver(to, message, encode(to, message), kind, timeoutMillis, true);
+    }
+
     /** Like {@link #deliver}, for a message to the actor itself that can be an {@link EarlyDelivery}. */
     public void deliverEarly(GeneratedRef self, Object message, DeliveryTerms.Kind kind) {
         var stored = encode(self, message);
@@ -144,12 +150,25 @@ public final class OutboxSender implements Bookkeeping.Sender {
     /** Adds a delivery whose message is already encoded. */
     public void deliver(
             GeneratedRef to, Object message, StoredMessage stored, DeliveryTerms.Kind kind, long timeoutMillis) {
+        deliver(to, message, stored, kind, timeoutMillis, false);
+    }
+
+    private void deliver(
+            GeneratedRef to,
+            Object message,
+            StoredMessage stored,
+            DeliveryTerms.Kind kind,
+            long timeoutMillis,
+            boolean isGuess) {
         var destination = destinations.use(to);
         throttle.requireRoom(destination);
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
                 : stored.withTerms(terms.decide(destination, message, kind)).asCall();
         var delivery = add(destination, to, promised);
+        if (isGuess) {
+            new SagaNotes(activation.parts).markAsGuess(delivery.entry.id());
+        }
         var content = activation.receivers.observe(destination.receiver, message);
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
@@ -244,8 +263,12 @@ public final class OutboxSender implements Bookkeeping.Sender {
 
     private Object contentOf(Destination destination, PendingDelivery delivery) {
         if (delivery.content == null) {
-            var message = delivery.entry.message().decode(destination.type, activation.surroundings());
-            delivery.content = activation.receivers.observe(destination.receiver, message);
+            var stored = delivery.entry.message();
+            var content = activation.receivers.observe(
+                    destination.receiver, stored.decode(destination.type, activation.surroundings()));
+            delivery.content = stored.isOfOtherVersion(destination.type)
+                    ? ObservedMessage.converted(content, destination.receiver, activation.system.clock())
+                    : content;
         }
         return delivery.content;
     }

@@ -4,11 +4,10 @@ import dev.casty.Result;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.effects.context.InboxItem;
-import dev.casty.runtime.durable.parts.SagaNotes;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
@@ -64,19 +63,14 @@ final class PendingResult extends InboxItem {
         var sent = call.stored().message().decode(type, activation.surroundings());
         var outcome = call.stored().reply();
         int number = type.messages().indexOf(sent.getClass());
-        boolean isWithdrawn = outcome.state() == StoredReply.State.NO_REPLY
-                && call.needsCertainty()
-                && OutcomeCodec.isWithdrawn(outcome.reason());
-        boolean hasExpired = activation.isSaga()
-                && Policy.of(activation.type()).waitsInDoubt()
-                && OutcomeCodec.isExpiredResult(sent, outcome.reason());
+        var verdict = activation.isSaga() ? new CallEvidence(activation).verdictOn(call.stored(), type, sent) : null;
+        boolean isWithdrawn =
+                outcome.state() == StoredReply.State.NO_REPLY && verdict == Verdict.NOTHING && call.needsCertainty();
         Result<?> result = switch (outcome.state()) {
             case DONE ->
                 new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.surroundings()));
             case REFUSED ->
-                hasExpired || new SagaNotes(activation.parts).isDoubted(call.id)
-                        ? new Result.Unknown<>()
-                        : new Result.Refused<>(outcome.reason());
+                verdict == Verdict.UNKNOWN ? new Result.Unknown<>() : new Result.Refused<>(outcome.reason());
             case PENDING, NO_REPLY ->
                 isWithdrawn ? new Result.Refused<>(OutcomeCodec.WITHDRAWN) : new Result.Unknown<>();
         };
@@ -84,13 +78,7 @@ final class PendingResult extends InboxItem {
                 ? outcome.knownException(type.codecs(), activation.surroundings())
                 : null;
         var message = new CallResult(
-                type.standsFor().actorClass(),
-                type.messages().classOf(number),
-                sent,
-                result,
-                call.id,
-                refusal,
-                isWithdrawn);
+                type.standsFor().actorClass(), type.messages().classOf(number), sent, result, call.id, refusal);
         return call.content == null
                 ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
                 : ObservedMessage.followUp(

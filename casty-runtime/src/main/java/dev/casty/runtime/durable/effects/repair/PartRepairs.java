@@ -9,12 +9,14 @@ import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,7 @@ public final class PartRepairs {
         int repaired = 0;
         for (var each : repair.effects()) {
             boolean isApplied = switch (repair.action()) {
-                case RETRY -> listener.retry(each.id());
+                case RETRY -> retry(each.id());
                 case RESEND -> resend(each);
                 case DROP -> drop(each);
                 case FIRE -> fire(each.id());
@@ -75,6 +77,20 @@ public final class PartRepairs {
             repaired += isApplied ? 1 : 0;
         }
         return new ActorRepair.Outcome(repaired, problem);
+    }
+
+    /** The asks of a handler are stored by its own actor, so this renews only those of an effect that the actor handles itself. */
+    private boolean retry(String id) {
+        boolean isFailing = listener.retry(id);
+        for (var each : isFailing ? AskNotes.in(parts) : List.<AskNotes>of()) {
+            var scope = each.scope();
+            if (each.isOfStep()
+                    || EffectIds.failureKeys(id).stream()
+                            .anyMatch(key -> scope.equals(key) || scope.startsWith(key + "@"))) {
+                each.renewRefusedRequest();
+            }
+        }
+        return isFailing;
     }
 
     /** A resent message that is dead-lettered again has the same id, but a later time. */

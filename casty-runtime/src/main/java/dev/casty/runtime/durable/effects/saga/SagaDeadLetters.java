@@ -17,9 +17,9 @@ import java.util.function.Supplier;
  * are erased like any others. All changes are part of the running handler's change.
  */
 record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) {
-    /** Keeps a message for the saga itself. */
-    void keep(Object message, String cause) {
-        keep(activation.encode(message, activation.type()), message, cause);
+    /** Keeps a message for the saga itself, and returns the dead letter's id. */
+    String keep(Object message, String cause) {
+        return keep(activation.encode(message, activation.type()), message, cause);
     }
 
     void keep(SagaProgress.Early early, String cause) {
@@ -33,13 +33,15 @@ record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) 
         keep(stored, content, cause);
     }
 
-    private void keep(StoredMessage stored, Object content, String cause) {
+    private String keep(StoredMessage stored, Object content, String cause) {
         var terms = activation.ownTerms(DeliveryTerms.Kind.ORDINARY, content);
-        report(activation.path, content, cause, activation.keepDeadLetter(stored.withTerms(terms), cause, 0));
+        var id = activation.keepDeadLetter(stored.withTerms(terms), cause, 0);
+        report(activation.path, content, cause, id);
+        return id;
     }
 
-    /** Keeps a call or delivery with which an undo method would reverse something that never happened. */
-    void keepUnsent(GeneratedRef to, Object message) {
+    /** Keeps a call or delivery with which an undo method would reverse something that never happened. Returns its id. */
+    String keepUnsent(GeneratedRef to, Object message) {
         var cause = "it undoes a step whose own calls and deliveries had no effect. Drop it, unless it is meant to"
                 + " reverse that step's external work";
         var outbox = activation.parts.outbox();
@@ -47,6 +49,7 @@ record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) 
         var stored = activation.encode(message, to.actorType());
         var id = outbox.addDeadLetter(sequence, stored, activation.noteDeadLetter(cause, 0));
         report(to.path(), message, cause, id);
+        return id;
     }
 
     private void report(String receiver, Object content, String cause, String id) {

@@ -40,6 +40,7 @@ final class SagaDriver<R extends @Nullable Object> {
 
     final SagaPlan plan;
     final SagaResults<R> results;
+    final SagaReports reports;
 
     private final SagaActor<R> saga;
     private final GeneratedContext<?> context;
@@ -55,6 +56,7 @@ final class SagaDriver<R extends @Nullable Object> {
         this.session = session;
         plan = new SagaPlan(session.activation.path, saga.sagaSteps(context), session::lacksStepAfter);
         results = new SagaResults<>(saga, session);
+        reports = new SagaReports(saga, cell, session);
     }
 
     // ---- the stored state
@@ -388,17 +390,18 @@ final class SagaDriver<R extends @Nullable Object> {
             session.deadLetters.keep(early, "the saga has ended without running the step " + step);
             setEarly(step, null);
         }
-        reportOutsideEffect();
+        reports.sagaEnded(status().phase() == SagaStatus.Phase.UNDONE);
         session.notes.ended();
         remind(session.activation.type().requestRetention(), DELETION);
         results.replyToWaiters();
     }
 
-    void reportOutsideEffect() {
-        if (status().phase() == SagaStatus.Phase.UNDONE && session.notes.hasOutsideEffect()) {
-            SagaHazard.OUTSIDE_OF_STEPS.report(
-                    session.activation,
-                    "is undone, but a message that it sent outside of its steps may have taken effect");
+    /** A deletion would end the reminder that keeps a report visible. */
+    void deleteUnlessReported() {
+        if (reports.refresh()) {
+            remind(WaitingSagas.INTERVAL, DELETION);
+        } else {
+            context.deleteState();
         }
     }
 }

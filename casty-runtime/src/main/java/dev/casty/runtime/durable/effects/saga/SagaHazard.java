@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.event.Hazard;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.spi.SagaStep;
 
 /** The ways in which a saga may end half done, without Casty being able to tell whether it has. */
 enum SagaHazard {
@@ -14,6 +15,8 @@ enum SagaHazard {
     UNMATCHED_UNDO("Check that actor, and make each change with ctx.call(...) in a step of its own"),
     HELD_UNDO("Resend or drop it, and make each change with ctx.call(...) in a step of its own"),
     OUTSIDE_OF_STEPS("Check the receiver, and move that work into a step with an undo method"),
+    PLAIN_SEND("Check that actor, and send the message with ctx.call(...)"),
+    DOUBTFUL_REJECTION("Check that actor. With version 3 of the defaults, the result of such a call is unknown"),
     EXPIRED_RESULT(
             "Check the other saga, and ask for its result earlier or extend its @RequestRetention. With version 3 of"
                     + " the defaults, such a saga waits for an operator");
@@ -22,6 +25,13 @@ enum SagaHazard {
 
     SagaHazard(String fix) {
         this.fix = fix;
+    }
+
+    static void reportUnmatchedUndo(Activation saga, SagaStep step, String receiver) {
+        UNMATCHED_UNDO.report(
+                saga,
+                "has undone " + step.name() + " with a message to " + receiver
+                        + ", although that part of the step may not have happened");
     }
 
     /** {@code occurrence} continues a sentence about the saga. */

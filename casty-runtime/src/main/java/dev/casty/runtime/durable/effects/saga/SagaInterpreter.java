@@ -5,10 +5,12 @@ import dev.casty.RequestConflictException;
 import dev.casty.Result;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Way;
-import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
+import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
@@ -66,8 +68,9 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         var activation = session.activation;
         var type = activation.type();
         int number = type.messages().indexOf(message.getClass());
-        var print = Fingerprint.of(
-                message, type.codecs(), number, /* isConverted= */ false, activation.persistence.state()::encode);
+        boolean isConverted =
+                ObservedMessage.isConverted(activation.turn.actor().input().observed());
+        var print = Fingerprint.of(message, type.codecs(), number, isConverted, activation.persistence.state()::encode);
         if (isStarted()) {
             var origin = driver.progress().origin();
             if (!print.differsFrom(new Fingerprint("", origin.signature(), origin.hash()))) {
@@ -173,7 +176,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     private void endIfResultsAreDropped(SagaState state) throws Exception {
         if (context.openCalls() == 0) {
             if (!state.work().isUndo()) {
-                driver.machine().answered(CallOutcome.UNKNOWN, "lost the result of a call", 0);
+                driver.machine().answered(Verdict.UNKNOWN, "lost the result of a call", 0);
             }
             driver.perform(driver.machine().callsEnded(), false);
         }
@@ -185,8 +188,14 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
             driver.interrupt(driver.machine().skip());
         } else if (!driver.takesResolve()
                 && obstacleTo(Resolve.retry(state.step())).isEmpty()) {
-            driver.interrupt(driver.machine().retry());
+            driver.interrupt(retry());
         }
+    }
+
+    /** The receiver of a refused {@code once} ask would only repeat its refusal, so that ask gets a new id. */
+    private Next retry() {
+        AskNotes.in(session.activation.parts).forEach(AskNotes::renewRefusedRequest);
+        return driver.machine().retry();
     }
 
     @Override
@@ -201,7 +210,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         var machine = driver.machine();
         driver.interrupt(
                 switch (decision.action()) {
-                    case RETRY -> machine.retry();
+                    case RETRY -> retry();
                     case SKIP -> machine.skip();
                     case UNDO -> machine.undoAnyway();
                 });
@@ -267,7 +276,9 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         if (!isStarted()) {
             return;
         } else if (step.equals(SagaDriver.DELETION)) {
-            context.deleteState();
+            driver.deleteUnlessReported();
+        } else if (step.equals(SagaReports.REMINDER)) {
+            driver.reports.refresh();
         } else if (step.equals(SagaDriver.REPORT)) {
             report(driver.state());
         } else if (driver.status().step().equals(step)
@@ -325,7 +336,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         var message = (CallResult)
                 Objects.requireNonNull(session.activation.turn.actor().current(), "message");
         if (isStarted()) {
-            steps.answered(message);
+            new SagaCallResults(session, driver, methods, steps).handle(message);
         } else {
             methods.handleResult(message);
         }

@@ -6,6 +6,8 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Replacements;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.effects.saga.SagaState.Work;
+import dev.casty.runtime.durable.effects.verdict.Evidence;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.SagaStep;
@@ -39,14 +41,6 @@ final class SagaMachine {
         /** Report that the saga needs an operator. */
         BLOCK,
         END
-    }
-
-    /** The result of one of the current step's calls. A withdrawn call has certainly had no effect. */
-    enum CallOutcome {
-        DONE,
-        REFUSED,
-        WITHDRAWN,
-        UNKNOWN
     }
 
     private final SagaPlan plan;
@@ -219,25 +213,25 @@ final class SagaMachine {
      * An attempt has returned, or has thrown a refusal. Call {@link #callsEnded} next.
      *
      * @param failure empty unless it has refused
+     * @param isTrusted whether a refusal proves that the earlier attempts have had no effect either
      */
-    void attemptEnded(int calls, String failure) {
-        boolean leavesItToCalls = failure.isEmpty() && !work.effect().isOfTransaction();
+    void attemptEnded(int calls, String failure, boolean isTrusted) {
         if (failure.isEmpty() && calls == 0) {
-            work = work.with(Effect.COMMITTED);
-        } else if (leavesItToCalls && isExternal() && mindsExternalWork()) {
-            work = work.with(Effect.UNCERTAIN);
-        } else if (leavesItToCalls && !mindsExternalWork() || refusalOutweighsRestart()) {
-            work = work.with(Effect.NONE);
+            work = work.with(Effect.of(Verdict.of(Evidence.HANDLED)));
+        } else if (work.effect() == Effect.NONE || work.effect() == Effect.UNCERTAIN) {
+            work = work.with(Effect.of(Verdict.of(failure.isEmpty() ? besideCalls() : afterRefusal(isTrusted))));
         }
         work = work.withCalls(calls, false).failed(failure);
         stage = Stage.CALLING;
     }
 
-    /** Precedes {@link #attemptEnded} if a refusal proves that the earlier attempts have had no effect either. */
-    void refusedForGood() {
-        if (work.effect() == Effect.UNCERTAIN) {
-            work = work.with(Effect.NONE);
-        }
+    /** Returns the evidence about the step's own work, which is all there is if none of its calls is done. */
+    private Evidence besideCalls() {
+        return Evidence.rejected(true, isExternal() && mindsExternalWork());
+    }
+
+    private Evidence afterRefusal(boolean isTrusted) {
+        return Evidence.rejected(work.effect() == Effect.UNCERTAIN && !refusalOutweighsRestart(), !isTrusted);
     }
 
     /** Follows {@link #attemptEnded} if the attempt has run a transaction, and its changes are kept. */
@@ -280,13 +274,12 @@ final class SagaMachine {
      * @param failure empty if it is done, and its {@code @OnResult} method has accepted that
      * @param moreCalls the number of calls that this method has made
      */
-    void answered(CallOutcome outcome, String failure, int moreCalls) {
-        boolean mayHaveEffect = outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN;
-        if (mayHaveEffect && work.effect() != Effect.COMMITTED_WITHOUT_TRANSACTION) {
+    void answered(Verdict call, String failure, int moreCalls) {
+        if (call != Verdict.NOTHING && work.effect() != Effect.COMMITTED_WITHOUT_TRANSACTION) {
             work = work.with(Effect.COMMITTED);
         }
-        boolean isRejected = outcome == CallOutcome.DONE && !failure.isEmpty();
-        work = work.withCalls(moreCalls, outcome == CallOutcome.UNKNOWN || isRejected);
+        boolean isRejected = call == Verdict.DONE && !failure.isEmpty();
+        work = work.withCalls(moreCalls, call == Verdict.UNKNOWN || isRejected);
         if (!failure.isEmpty()) {
             work = work.failed(work.givenUp().isEmpty() ? failure : work.givenUp());
         }

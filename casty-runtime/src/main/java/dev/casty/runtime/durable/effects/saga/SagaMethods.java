@@ -12,6 +12,7 @@ import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaActor;
 import dev.casty.spi.SagaRun;
 import dev.casty.spi.SagaStep;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -96,14 +97,18 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
                     refusal.get(),
                     refusal.get() != null && Policy.of(type).rollsBackEveryRefusal(),
                     false);
-        } catch (Exception e) {
+        } catch (Exception thrown) {
+            // A refusal is the same whether it comes from ask or from askAsync and join.
+            var e = thrown instanceof CompletionException && thrown.getCause() instanceof Exception cause
+                    ? cause
+                    : thrown;
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)
                     || session.transaction != null && session.transaction.wasRefusedWith(e);
             if (isRefusal || RetryPolicy.aborts(message, type, e)) {
                 return new Returned(session.leave(), e, true, !isRefusal);
             }
-            throw e;
+            throw thrown;
         } finally {
             session.leave();
             refusals.divertTo(null);

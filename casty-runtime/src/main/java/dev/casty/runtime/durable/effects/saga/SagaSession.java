@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ public final class SagaSession {
 
     /** Whether the current step is undone or final, so that the saga relies on its deliveries. */
     boolean reliesOnStep;
+
+    /** Whether the step of the running undo method was committed, and with it the count of its changes. */
+    boolean undoesCommittedStep;
 
     /** Watches the running attempt of a step or an undo method; null between attempts. */
     @Nullable
@@ -116,7 +120,24 @@ public final class SagaSession {
         } else {
             noteIfOutside();
         }
+        changed(scope, request.path());
         return requests != null || ask.isDone();
+    }
+
+    /**
+     * Counts a change of an actor that the start or an awaited message has called. If the undo methods send it more
+     * messages than their steps have, they have reversed that call too.
+     */
+    void changed(Scope by, String receiver) {
+        var unreversed = by == Scope.OUTSIDE || !notes.hasUnreversed() ? List.<String>of() : notes.unreversed();
+        if (!unreversed.contains(receiver)) {
+            return;
+        } else if (by == Scope.STEP) {
+            unreversed.add(receiver);
+        } else if (undoesCommittedStep) {
+            unreversed.remove(receiver);
+        }
+        notes.setUnreversed(unreversed);
     }
 
     private void noteIfOutside() {
@@ -136,17 +157,20 @@ public final class SagaSession {
     }
 
     private void send(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
-        if (timeoutMillis == 0) {
-            hasDelivered = true;
-            sender.get()
-                    .deliver(to, message, mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind, 0);
+        boolean isCall = timeoutMillis != 0;
+        var terms = !isCall && mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind;
+        if (guard != null && !to.actorType().standsFor().durable() && guard.isGuess(to)) {
+            sender.get().deliverGuess(to, message, terms, timeoutMillis);
         } else {
-            sender.get().deliver(to, message, kind, timeoutMillis);
-            if (scope == Scope.OUTSIDE) {
-                notes.addOutsideCall(sender.get().calls().latestId(), isInMethod);
-            }
-            calls++;
+            sender.get().deliver(to, message, terms, timeoutMillis);
         }
+        if (isCall && scope == Scope.OUTSIDE) {
+            notes.addOutsideCall(sender.get().calls().latestId(), isInMethod);
+        } else if (!isCall) {
+            changed(scope, to.path());
+        }
+        calls += isCall ? 1 : 0;
+        hasDelivered |= !isCall;
     }
 
     /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */
@@ -192,5 +216,6 @@ public final class SagaSession {
         }
         notes.clear();
         activation.system.waitingSagas().remove(activation.path);
+        activation.system.waitingSagas().settle(activation.path);
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.saga;
 
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.saga.SagaStatus.Phase;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +55,20 @@ record SagaState(
         TRANSACTION_COMMITTED,
         /** An attempt is committed, but it has caught the refusal or the abort of its transaction. */
         COMMITTED_WITHOUT_TRANSACTION;
+
+        /** Whether the step has a transaction that is not known to be committed. */
+        boolean lacksTransaction() {
+            return this == TRANSACTION_IN_DOUBT || this == COMMITTED_WITHOUT_TRANSACTION;
+        }
+
+        /** Returns the form in which the verdict on a step without a transaction is stored. */
+        static Effect of(Verdict verdict) {
+            return switch (verdict) {
+                case NOTHING -> NONE;
+                case DONE -> COMMITTED;
+                case UNKNOWN -> UNCERTAIN;
+            };
+        }
 
         boolean isOfTransaction() {
             return this == TRANSACTION_IN_DOUBT || this == TRANSACTION_COMMITTED;

@@ -1,28 +1,19 @@
 package dev.casty.runtime.durable.effects.saga;
 
-import dev.casty.Result;
-import dev.casty.runtime.actor.failure.OutcomeCodec;
-import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.durable.effects.outbox.CallPeer;
-import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
 import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
-import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
-import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.saga.StepRefusedException;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the attempts of a saga's steps and undo methods, and reports them and their calls to the {@link SagaMachine}. */
+/** Runs the attempts of a saga's steps and undo methods, and reports them to the {@link SagaMachine}. */
 record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?> driver, SagaMethods methods) {
-    /** Takes the place of a call's id in the note that the current step has asked for an expired result. */
-    private static final String EXPIRED = "expired";
 
     void run(Object trigger) throws Exception {
         var machine = driver.machine();
@@ -40,16 +31,16 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             throw e;
         }
         boolean isRefused = transaction.outcome() == null && returned.refusal() != null;
-        if (isRefused && step.trustsRefusal() && !returned.isAbort()) {
-            machine.refusedForGood();
-        } else if (isRefused && machine.refusalOutweighsRestart()) {
+        boolean isTrusted = isRefused && step.trustsRefusal() && !returned.isAbort();
+        if (isRefused && !isTrusted && machine.refusalOutweighsRestart()) {
             weighRefusal(returned, step);
         }
         if (returned.isThrown()) {
             driver.rolledBack();
         }
         recordRefusal(returned.refusal());
-        machine.attemptEnded(returned.calls(), returned.failure());
+        notePlainSends();
+        machine.attemptEnded(returned.calls(), returned.failure(), isTrusted);
         if (transaction.outcome() != null && !returned.isThrown()) {
             machine.committedAfterTransaction(transaction.outcome());
         }
@@ -80,7 +71,14 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         return keepsFields ? new Returned(0, returned.refusal(), false, false) : returned;
     }
 
-    private StepRequests newRequests() {
+    /** Such a message is sent after the commit, at most once, and its outcome goes nowhere. */
+    void notePlainSends() {
+        if (session.activation.persistence.effects().reachDurableActor()) {
+            session.notes.setStepWithPlainSend(driver.state().step());
+        }
+    }
+
+    StepRequests newRequests() {
         return new StepRequests(session.activation, driver.state().step());
     }
 
@@ -146,7 +144,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
                 throw new IllegalStateException(
                         "the undo method of " + step.name() + " must not refuse", returned.refusal());
             }
-            machine.attemptEnded(returned.calls(), "");
+            notePlainSends();
+            machine.attemptEnded(returned.calls(), "", false);
         } catch (Exception e) {
             if (guard.obstacle().isEmpty()) {
                 throw e;
@@ -163,129 +162,25 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
                 session.activation, driver, methods.idOf(driver.state().step()));
     }
 
-    private Scope scope() {
+    /** Prepares the session for a method of the current step, or of its undo. */
+    Scope scope() {
         var work = driver.state().work();
         var step = driver.machine().current();
-        session.guard =
-                work.isUndo() ? new UndoGuard(session.activation, session.deadLetters, step, work.effect()) : null;
+        session.guard = work.isUndo() ? newGuard(step, work.effect()) : null;
+        session.undoesCommittedStep = work.effect() == Effect.COMMITTED;
         session.reliesOnStep =
                 step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
         return work.isUndo() ? Scope.UNDO : Scope.STEP;
     }
 
-    /**
-     * Runs the {@code @OnResult} method for a result. Its refusal fails the step but is not rolled back, because the undo
-     * method may need what it has recorded.
-     */
-    void answered(CallResult message) throws Exception {
-        boolean isOutside = session.notes.isOutsideCall(message.id());
-        if (isOutside || driver.state().stage() != Stage.CALLING) {
-            answeredOutside(message);
-            return;
-        }
-        var machine = driver.machine();
-        var returned = methods.call(scope(), message, () -> methods.handleResult(message));
-        var outcome = outcomeOf(message);
-        boolean isRefused = outcome == CallOutcome.REFUSED || outcome == CallOutcome.WITHDRAWN;
-        var call = Objects.requireNonNull(session.activation.parts.calls().get(message.id()), "call");
-        var requests = newRequests();
-        if (isRefused && mayBlock()) {
-            session.notes.addRefusedCall(call);
-        } else if (isRefused && driver.state().work().calls() + returned.calls() > 1) {
-            requests.callWasRefused(
-                    CallPeer.refAt(call.receiver(), session.activation).path());
-        }
-        if (OutcomeCodec.isExpiredResult(message.call(), call.reply().reason())) {
-            resultHasExpired();
-        }
-        recordRefusal(returned.refusal() != null ? returned.refusal() : message.refusal());
-        var failure = returned.refusal() != null ? returned.failure() : failureOf(message, outcome);
-        session.notes.clearDoubt(message.id());
-        machine.answered(outcome, failure, returned.calls());
-        endIfDone(requests);
-    }
-
-    private void resultHasExpired() {
-        if (session.waitsInDoubt()) {
-            session.notes.doubt(EXPIRED);
-        } else {
-            SagaHazard.EXPIRED_RESULT.report(
-                    session.activation,
-                    "has taken the missing result of another saga for a refusal, although that may have completed");
-        }
-    }
-
-    /** Handles the result of a call that belongs to no step. It counts if the start or an awaited message has led to it. */
-    private void answeredOutside(CallResult message) throws Exception {
-        boolean isOutside = session.notes.isOutsideCall(message.id());
-        boolean isDecisive = session.notes.removeOutsideCall(message.id());
-        boolean isAwaited = isDecisive && session.waitsInDoubt();
-        var refusal = isAwaited
-                ? methods.call(Scope.OUTSIDE, message, () -> methods.handleResult(message))
-                        .refusal()
-                : null;
-        if (!isAwaited) {
-            methods.handleResult(message);
-        }
-        var outcome = outcomeOf(message);
-        if (isOutside && (outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN)) {
-            session.notes.setOutsideEffect();
-            driver.reportOutsideEffect();
-        }
-        var failure = refusal != null
-                ? SagaMethods.refusedFor(refusal.getMessage())
-                : isDecisive ? failureOf(message, outcome) : "";
-        var state = driver.state();
-        boolean isStarting = isAwaited
-                && state.stage() == Stage.DECIDING
-                && state.completed().isEmpty();
-        if (!failure.isEmpty() && (isStarting || state.stage() == Stage.CALLING)) {
-            recordRefusal(refusal != null ? refusal : message.refusal());
-        }
-        if (!failure.isEmpty() && !isAwaited) {
-            SagaHazard.OUTSIDE_OF_STEPS.report(
-                    session.activation,
-                    "had gone on to its next step when a call of its @Start or @Await method failed");
-        }
-        if (isStarting) {
-            driver.perform(failure.isEmpty() ? Next.DECIDE : driver.machine().startFailed(failure), false);
-        } else if (state.stage() == Stage.CALLING) {
-            if (!failure.isEmpty()) {
-                driver.machine().outsideCallFailed(failure);
-            }
-            endIfDone(newRequests());
-        }
-    }
-
-    private boolean mayBlock() {
-        var state = driver.state();
-        return state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep();
-    }
-
-    private static CallOutcome outcomeOf(CallResult message) {
-        return switch (message.result()) {
-            case Result.Done<?> done -> CallOutcome.DONE;
-            case Result.Refused<?> refused -> message.isWithdrawn() ? CallOutcome.WITHDRAWN : CallOutcome.REFUSED;
-            case Result.Unknown<?> unknown -> CallOutcome.UNKNOWN;
-        };
-    }
-
-    private String failureOf(CallResult message, CallOutcome outcome) {
-        var stored = Objects.requireNonNull(session.activation.parts.calls().get(message.id()), "call")
-                .reply();
-        return switch (outcome) {
-            case DONE -> "";
-            case REFUSED -> SagaMethods.refusedFor(stored.reason());
-            case WITHDRAWN -> "has a call that was withdrawn";
-            case UNKNOWN ->
-                stored.state() == StoredReply.State.REFUSED
-                        ? SagaMethods.refusedFor(stored.reason())
-                        : "has a call with an unknown result";
-        };
+    private UndoGuard newGuard(SagaStep step, Effect effect) {
+        return session.waitsInDoubt()
+                ? new StrictUndoGuard(session, driver)
+                : new LenientUndoGuard(session, step, effect);
     }
 
     /** Only the first failure of a saga that nothing else is undoing explains its result. */
-    private void recordRefusal(@Nullable Throwable refusal) {
+    void recordRefusal(@Nullable Throwable refusal) {
         if (refusal != null
                 && !driver.machine().hasFailed()
                 && driver.state().reason().isEmpty()) {
@@ -294,7 +189,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     }
 
     /** Later steps and undo methods may need the results of calls that were made outside of steps, so those are awaited too. */
-    private void endIfDone(StepRequests requests) throws Exception {
+    void endIfDone(StepRequests requests) throws Exception {
         var machine = driver.machine();
         boolean isDone = context.openCalls() == 0;
         var doubt = isDone && machine.hasFailed() ? doubtAbout(requests) : "";
@@ -306,8 +201,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
 
     /** Returns why a failed step needs an operator, or an empty string. One that has changed an actor twice may have undone itself. */
     private String doubtAbout(StepRequests requests) {
-        if (session.notes.isDoubted(EXPIRED)) {
-            session.notes.clearDoubt(EXPIRED);
+        if (session.notes.hasExpiredResult()) {
+            session.notes.setExpiredResult(false);
             return "that saga may have completed";
         } else if (driver.state().work().effect() != Effect.NONE) {
             return "";

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.AskException;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.delivery.CallSignal;
@@ -9,31 +8,32 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.effects.verdict.Evidence;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes;
+import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.AskNotes.Note;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.OnceKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes which durable actors a step changes in other ways than by its calls. Its {@code once} requests are stored before they are
- * sent, and their receivers are asked for the outcomes only if the step fails. An instance lasts for one message.
- *
- * <p>A note without an id stands for a committed delivery or, if it has no effect, for a call that may not have been done.
+ * Collects the evidence about what a step has done to other actors. Its {@code once} requests are stored before they are sent,
+ * and their receivers are asked for the outcomes only if the step fails. An instance lasts for one message.
  */
 final class StepRequests {
     /** Stands for a number of changes that can't be found out. */
     static final int UNKNOWN = -1;
-
-    /** Takes the place of an id for a number of an ordered source, which can't be looked up. */
-    private static final String NUMBERED = " ";
 
     private final Activation activation;
     private final AskNotes notes;
@@ -44,17 +44,14 @@ final class StepRequests {
 
     StepRequests(Activation activation, String step) {
         this.activation = activation;
-        notes = new AskNotes(activation.parts, "step " + step);
+        notes = AskNotes.ofStep(activation.parts, step);
     }
 
     // ---- an attempt
 
     void asks(RetryingRequest request) {
         attempt = attempt == null ? newAttempt() : attempt;
-        long ageMillis = attempt.add(
-                request.id() == null
-                        ? new OnceAsks.Request(request.path(), NUMBERED, request.hasHadNoEffect(), () -> false)
-                        : OnceAsks.Request.of(request));
+        long ageMillis = attempt.add(request);
         request.setAge(ReadOnlyRule.enforcedAge(activation.turn.actor(), request.receiver(), ageMillis));
         request.mark(new OriginMark(activation.turn.repeatable(), false, 0));
         asked.put(request.path(), request);
@@ -74,20 +71,18 @@ final class StepRequests {
             (attempt == null ? newAttempt() : attempt).attemptEnded(hasSucceeded);
             called.stream()
                     .map(GeneratedRef::path)
-                    .filter(each -> asked.containsKey(each) && !hasDoubtfulCall(each))
+                    .filter(each -> asked.containsKey(each) && !has(each, Kind.CALL_NOT_DONE))
                     .forEach(each -> notes.setDespiteFailure(
-                            notes.all().size(), new Note(each, "", Note.NO_EFFECT), WakeTime.NEVER));
+                            notes.all().size(), Note.ofCall(each, Kind.CALL_NOT_DONE), AskNotes.WITH_SCOPE));
         }
-        if (hasSucceeded && !called.isEmpty() && !delivered.isEmpty()) {
-            notes.addAll(delivered.stream()
-                    .map(each -> new Note(each.path(), "", activation.wallMillis()))
-                    .toList());
+        if (hasSucceeded && !called.isEmpty()) {
+            delivered.forEach(each -> notes.add(new Note(each.path(), "", activation.wallMillis(), Kind.DELIVERED)));
         }
     }
 
-    /** Records a refused call of a step whose other calls may be done. */
-    void callWasRefused(String receiver) {
-        notes.addAll(List.of(new Note(receiver, "", Note.NO_EFFECT)));
+    /** Records a call that is not known to be done. */
+    void callEnded(String receiver, Kind kind) {
+        notes.add(Note.ofCall(receiver, kind));
     }
 
     void clear() {
@@ -97,20 +92,59 @@ final class StepRequests {
     // ---- after a failure
 
     boolean isEmpty() {
-        return notes.all().isEmpty();
+        return notes.isEmpty();
+    }
+
+    boolean has(Kind kind) {
+        return notes.all().stream().anyMatch(each -> each.kind() == kind);
+    }
+
+    boolean has(String receiver, Kind kind) {
+        return notesOf(receiver).anyMatch(each -> each.kind() == kind);
+    }
+
+    /** Whether anything is known about a message to an actor. */
+    boolean concerns(String receiver) {
+        return notesOf(receiver).findAny().isPresent();
+    }
+
+    private Stream<Note> notesOf(String receiver) {
+        return notes.all().stream().filter(each -> each.receiver().equals(receiver));
     }
 
     /** Returns the paths of the actors that the step may have changed. */
     List<String> receivers() {
         return notes.all().stream()
-                .filter(Note::mayHaveEffect)
+                .filter(Note::mayHaveChanged)
                 .map(Note::receiver)
                 .distinct()
                 .toList();
     }
 
-    boolean hasDoubtfulCall(String receiver) {
-        return notes.all().contains(new Note(receiver, "", Note.NO_EFFECT));
+    /**
+     * Returns the verdict on the step's messages to an actor. A request that hasn't arrived never will.
+     *
+     * @throws AskException if a later try may succeed
+     */
+    Verdict verdictOn(ActorEndpoint receiver, boolean hasServices) {
+        return Verdict.ofParts(notesOf(receiver.path())
+                .map(each -> Verdict.of(evidenceOf(each, receiver, hasServices)))
+                .toList());
+    }
+
+    private Evidence evidenceOf(Note note, ActorEndpoint receiver, boolean hasServices) {
+        return switch (note.kind()) {
+            case ASKED, FAILED ->
+                switch (lookUp(receiver, note)) {
+                    case HANDLED -> Evidence.HANDLED;
+                    case MISSING -> Evidence.MISSING;
+                    // A handler that has changed no field may have used a service too.
+                    case REJECTED -> Evidence.rejected(true, hasServices);
+                };
+            case UNHANDLED, REFUSED, CALL_NOT_DONE -> Evidence.rejected(false, hasServices);
+            case DELIVERED -> Evidence.HANDLED;
+            case EXTERNAL_CALL_IN_DOUBT, CALL_IN_DOUBT -> Evidence.MISSING;
+        };
     }
 
     /** Returns how often each actor has been changed, without those that haven't. Only this attempt's receivers can be asked. */
@@ -118,12 +152,9 @@ final class StepRequests {
         var changes = new LinkedHashMap<String, Integer>();
         for (var path : receivers()) {
             var request = asked.get(path);
+            boolean isKnown = request != null && (mayFence || request.outcome().get() == RequestOutcome.DONE);
             try {
-                changes.put(
-                        path,
-                        request == null || !mayFence && !request.hasSucceeded()
-                                ? UNKNOWN
-                                : changesOf(request.receiver()));
+                changes.put(path, request != null && isKnown ? changesOf(request.receiver()) : UNKNOWN);
             } catch (AskException e) {
                 changes.put(path, UNKNOWN);
             }
@@ -132,39 +163,35 @@ final class StepRequests {
         return changes;
     }
 
-    /**
-     * Returns how often the step has changed an actor, or {@link #UNKNOWN}. A request that hasn't arrived never will.
-     *
-     * @throws AskException if a later try may succeed
-     */
+    /** Returns how often the step has changed an actor's state, or {@link #UNKNOWN}. Throws like {@link #verdictOn}. */
     int changesOf(ActorEndpoint receiver) {
-        int changes = 0;
+        var answers = notesOf(receiver.path())
+                .filter(Note::mayHaveChanged)
+                .map(each -> each.kind() == Kind.DELIVERED ? Evidence.Answer.HANDLED : lookUp(receiver, each))
+                .toList();
+        return answers.contains(Evidence.Answer.MISSING)
+                ? UNKNOWN
+                : Collections.frequency(answers, Evidence.Answer.HANDLED);
+    }
+
+    /** Asks whether a request has changed its receiver, and blocks its id. Unlike a handler's own ask, this releases none of its messages. */
+    private Evidence.Answer lookUp(ActorEndpoint receiver, Note note) {
+        if (note.id().equals(Note.NO_ID)) {
+            return note.mayHaveChanged() ? Evidence.Answer.MISSING : Evidence.Answer.REJECTED;
+        }
+        var system = activation.turn.actor().environment();
+        var request = new RetryingRequest(
+                system, receiver, new OnceKey.Request(note.id(), -1, CallSignal.FENCE), system.askTimeout());
+        request.setAge(note.mayHaveChanged() ? Math.max(1, activation.wallMillis() - note.millis()) : 0);
+        var ask = new BlockingAsk(CallSignal.FENCE, request, system, system.askTimeout());
         try {
-            for (var each : notes.all()) {
-                if (each.mayHaveEffect() && each.receiver().equals(receiver.path())) {
-                    if (each.id().equals(NUMBERED)) {
-                        return UNKNOWN;
-                    }
-                    changes += each.id().isEmpty() || fence(receiver, each) ? 1 : 0;
-                }
-            }
-            return changes;
+            request.deliver(ask);
+            return Boolean.FALSE.equals(ask.await()) ? Evidence.Answer.REJECTED : Evidence.Answer.HANDLED;
         } catch (AskException e) {
             if (RetryingRequest.isTemporary(e) && Policy.of(activation.type()).waitsInDoubt()) {
                 throw e;
             }
-            return UNKNOWN;
+            return Evidence.Answer.MISSING;
         }
-    }
-
-    /** Unlike a handler's own ask, this releases none of its messages. */
-    private boolean fence(ActorEndpoint receiver, Note note) {
-        var system = activation.turn.actor().environment();
-        var request = new RetryingRequest(
-                system, receiver, new OnceKey.Request(note.id(), -1, CallSignal.FENCE), system.askTimeout());
-        request.setAge(Math.max(1, activation.wallMillis() - note.millis()));
-        var ask = new BlockingAsk(CallSignal.FENCE, request, system, system.askTimeout());
-        request.deliver(ask);
-        return !Boolean.FALSE.equals(ask.await());
     }
 }

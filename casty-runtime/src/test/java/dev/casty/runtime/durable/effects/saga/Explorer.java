@@ -1,8 +1,8 @@
 package dev.casty.runtime.durable.effects.saga;
 
-import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import dev.casty.saga.SagaStatus.Phase;
@@ -188,18 +188,14 @@ final class Explorer {
     }
 
     private static Next end(SagaMachine machine, int calls, String failure) {
-        machine.attemptEnded(calls, failure);
+        machine.attemptEnded(calls, failure, false);
         return calls == 0 ? machine.callsEnded() : Next.NOTHING;
     }
 
     private void answer(Node node) {
         var work = node.state().work();
-        var outcomes = new ArrayList<>(List.of(CallOutcome.DONE, CallOutcome.REFUSED));
-        if (!work.givenUp().isEmpty()) {
-            outcomes.add(CallOutcome.WITHDRAWN);
-        }
-        for (var outcome : outcomes) {
-            boolean isDone = outcome == CallOutcome.DONE;
+        for (var outcome : List.of(Verdict.DONE, Verdict.NOTHING)) {
+            boolean isDone = outcome == Verdict.DONE;
             var next = new Node(
                     node.state(),
                     withParts(node, partsOf(node) + (!isDone ? 0 : work.isUndo() ? -1 : 1))

@@ -8,6 +8,7 @@ import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.effects.saga.Explorer.Shape;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.SagaStep;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ class SagaMachineTest {
                 next = machine.decided(true);
             } else {
                 log.add(machine.current().name());
-                machine.attemptEnded(0, "");
+                machine.attemptEnded(0, "", false);
                 next = machine.callsEnded();
             }
         }
@@ -65,10 +66,10 @@ class SagaMachineTest {
         var machine = new SagaMachine(new SagaPlan("saga", List.of(step("pay")), passed -> false), SagaState.NEW);
         machine.start();
         machine.decided(true);
-        machine.attemptEnded(1, "");
+        machine.attemptEnded(1, "", false);
         machine.timedOut();
         machine.cancel("too slow", false);
-        machine.answered(SagaMachine.CallOutcome.DONE, "", 0);
+        machine.answered(Verdict.DONE, "", 0);
         machine.callsEnded();
         machine.decided(true);
 
@@ -101,8 +102,8 @@ class SagaMachineTest {
                     new SagaPlan("saga", List.of(requests ? debit.requests() : debit), passed -> false), SagaState.NEW);
             machine.start();
             machine.decided(true);
-            machine.attemptEnded(1, "");
-            machine.answered(SagaMachine.CallOutcome.REFUSED, "was refused", 0);
+            machine.attemptEnded(1, "", false);
+            machine.answered(Verdict.NOTHING, "was refused", 0);
             machine.callsEnded();
 
             assertThat(machine.state().phase()).isEqualTo(requests ? Phase.UNDOING : Phase.UNDONE);

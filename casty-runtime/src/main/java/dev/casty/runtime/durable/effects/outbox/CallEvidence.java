@@ -1,0 +1,90 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.AskException;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.durable.effects.context.Activation;
+import dev.casty.runtime.durable.effects.verdict.Evidence;
+import dev.casty.runtime.durable.effects.verdict.Evidence.Answer;
+import dev.casty.runtime.durable.effects.verdict.Services;
+import dev.casty.runtime.durable.effects.verdict.Verdict;
+import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.SagaNotes;
+import dev.casty.runtime.durable.parts.SagaNotes.CallFact;
+import dev.casty.saga.GetResult;
+import dev.casty.spi.ActorType;
+
+/** Stores what the attempts of a saga's call reveal, and turns that into its {@link Verdict}. Confined to the actor's thread. */
+public record CallEvidence(Activation activation) {
+    /** How late the wake-up of a saga that waits for a permit usually is. */
+    private static final long WAKE_UP_MILLIS = 2_000;
+
+    private SagaNotes notes() {
+        return new SagaNotes(activation.parts);
+    }
+
+    /** Records the failure of an attempt. A receiver that is not durable refuses with a permanent one. */
+    void attemptFailed(String id, Throwable failure, boolean isPermanent, boolean isDurable) {
+        if (OutcomeCodec.isAfterRequest(failure)) {
+            notes().add(id, CallFact.ASKED);
+        }
+        if (!isDurable && !isPermanent) {
+            notes().add(id, CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
+        } else if (isDurable && failure instanceof AskException why && why.mayHaveBeenProcessed()) {
+            notes().add(id, CallFact.ATTEMPT_UNFINISHED);
+        }
+    }
+
+    void answered(String id, RequestStatus status) {
+        if (status.hasAsked()) {
+            notes().add(id, CallFact.ASKED);
+        }
+    }
+
+    /** An earlier activation may have been cut off in an attempt, unless it has left the call to wait for a permit. */
+    void recovered(OutboxEntry call, boolean isDurable) {
+
+        if (!isDurable) {
+            notes().add(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
+        } else if (activation.wallMillis() - call.ticket().wakeMillis() > WAKE_UP_MILLIS) {
+            notes().add(call.id(), CallFact.ATTEMPT_UNFINISHED);
+        }
+    }
+
+    /** Returns the verdict on a call that has an outcome, by the rules of the saga's defaults. */
+    Verdict verdictOn(Call call, ActorType<?, ?> receiver, Object message) {
+        return Verdict.of(
+                of(call, receiver, message, Policy.of(activation.type()).waitsInDoubt()));
+    }
+
+    /** Whether a call was refused or withdrawn, but its receiver may have changed an actor, or may have used a service unseen. */
+    public boolean contradictsRejection(Call call, Object message) {
+        var receiver = CallPeer.at(call.receiver(), activation).type();
+        return notes().has(call.id(), CallFact.ASKED)
+                || Verdict.of(of(call, receiver, message, true)) != Verdict.of(of(call, receiver, message, false));
+    }
+
+    /** Versions 1 and 2 of the defaults doubt only the attempts of a receiver that is not durable. */
+    private Evidence of(Call call, ActorType<?, ?> receiver, Object message, boolean isStrict) {
+        var reply = call.reply();
+        var answer = switch (reply.state()) {
+            case DONE -> Answer.HANDLED;
+            // The other saga may have completed, and have been deleted since.
+            case REFUSED ->
+                isStrict && OutcomeCodec.isExpiredResult(message, reply.reason()) ? Answer.MISSING : Answer.REJECTED;
+            case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
+        };
+        if (answer != Answer.REJECTED) {
+            return new Evidence(answer, false, false, false);
+        }
+        var notes = notes();
+        boolean isExternal = notes.has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
+        return new Evidence(
+                answer,
+                isExternal || notes.has(call.id(), CallFact.ATTEMPT_UNFINISHED),
+                isExternal || (isStrict && !(message instanceof GetResult) && Services.areProvidedTo(receiver)),
+                isStrict && notes.has(call.id(), CallFact.ASKED));
+    }
+}
