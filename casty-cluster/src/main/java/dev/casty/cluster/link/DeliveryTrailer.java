@@ -32,6 +32,7 @@ public final class DeliveryTrailer {
     private static final String PREVIOUS = "casty-prev";
     private static final String GIVEN_UP = "casty-given-up";
     private static final String PARKING = "casty-parking";
+    private static final String LOST = "casty-lost";
 
     /**
      * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery
@@ -66,6 +67,9 @@ public final class DeliveryTrailer {
         }
         if (delivery.parking() != null) {
             headers.put(PARKING, delivery.parking().text());
+        }
+        if (delivery.lostMillis() > 0) {
+            headers.put(LOST, Long.toString(delivery.lostMillis()));
         }
         others.forEach(headers::putIfAbsent);
         return headers;
@@ -156,6 +160,7 @@ public final class DeliveryTrailer {
                 generation == null ? -1 : numberIn(generation, UNREACHABLE),
                 terms == null ? null : decode(terms),
                 headers.containsKey(GIVEN_UP),
-                parking == null ? null : ParkingOffer.parse(parking));
+                parking == null ? null : ParkingOffer.parse(parking),
+                numberIn(headers.getOrDefault(LOST, "0"), 0));
     }
 }

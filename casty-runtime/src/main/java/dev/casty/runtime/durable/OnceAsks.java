@@ -6,8 +6,8 @@ import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.RequestOutcome;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.actor.turn.Way;
-import dev.casty.runtime.durable.effects.verdict.Services;
 import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.AskNotes.Note;
@@ -73,8 +73,7 @@ public final class OnceAsks {
         if (request.id() != null) {
             request.renew(id);
         }
-        var type = request.receiver().knownType();
-        return add(new Request(request.path(), id, request.outcome(), type == null || Services.areProvidedTo(type)));
+        return add(new Request(request.path(), id, request.outcome(), Services.areProvidedTo(request.receiver())));
     }
 
     /** Like {@link #add(RetryingRequest)}, for a transaction. */
@@ -144,17 +143,21 @@ public final class OnceAsks {
 
     /** A refusal holds for every attempt with the id, but doesn't reverse what an earlier one has asked of a service. */
     private static Kind kindAfter(Request request, Kind earlier) {
-        boolean hasRun = earlier == Kind.ASKED || earlier == Kind.FAILED;
-        return switch (request.outcome.get()) {
-            case UNKNOWN, DONE -> Kind.ASKED;
-            case UNHANDLED -> earlier;
-            case FAILED -> earlier == Kind.ASKED ? earlier : Kind.FAILED;
-            case REFUSED -> {
-                if (earlier == Kind.ASKED && request.id.equals(Note.NO_ID)) {
-                    yield earlier; // another number of the source
-                }
-                yield hasRun && request.hasServices ? Kind.FAILED : Kind.REFUSED;
-            }
+        var outcome = request.outcome.get();
+        if (outcome.mayHaveChangedReceiver()) {
+            return Kind.ASKED;
+        } else if (outcome == RequestOutcome.REFUSED && earlier == Kind.ASKED && !request.id.equals(Note.NO_ID)) {
+            return request.hasServices ? Kind.FAILED_OUTSIDE : Kind.REFUSED_LATE;
+        } else if (outcome == RequestOutcome.UNHANDLED
+                || earlier == Kind.ASKED
+                || earlier == Kind.FAILED_OUTSIDE
+                || earlier == Kind.REFUSED_LATE) {
+            return earlier;
+        }
+        return switch (outcome) {
+            case REFUSED -> Kind.REFUSED;
+            case FAILED_OUTSIDE -> Kind.FAILED_OUTSIDE;
+            default -> Kind.FAILED;
         };
     }
 

@@ -184,6 +184,26 @@ class DoubtfulCallTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoThatBypassesAGatewayInDoubtIsWithheld(boolean usesGateway) {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().errand = ctx -> on.script().mail();
+            on.script().last = ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Run());
+            on.script().lastUndo = ctx -> {
+                ctx.deliverTo(AccountRef.of(ctx, "ada")).send(new Change(1));
+                if (usesGateway) {
+                    ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Reverse());
+                }
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isEqualTo(usesGateway ? 1 : 0);
+            assertThat(on.health().contains("sale-1")).isEqualTo(!usesGateway);
+        });
+    }
+
     enum Charge {
         FAILED_ASK,
         ASK_WITHOUT_CHANGE,
@@ -208,6 +228,65 @@ class DoubtfulCallTest {
                     (ctx, id) -> ctx.deliverTo(PaymentRef.of(ctx, "bob")).send(new Payment.Refund());
 
             assertThat(run(on).needsOperator()).isTrue();
+        });
+    }
+
+    @Test
+    void aRefusalAfterAnOrderToAnActorWithAServiceIsReported() {
+        Deployment.alone(on -> {
+            on.script().step = (ctx, id) -> {
+                PaymentRef.of(ctx, "bob").once(id).ask(new Payment.Charge());
+                throw new IllegalArgumentException("sold out");
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.hazards()).contains("payment-bob use its service");
+        });
+    }
+
+    @Test
+    void aReceiverThatFailsAfterAskingAGatewayIsReported() {
+        Deployment.everywhere(on -> {
+            callPayroll(on);
+            on.script().areResponsesLost = true;
+            on.script().errand = ctx -> on.script().charge("bob");
+            on.script().payroll = ctx -> ClerkRef.of(ctx, "cy").ask(new Clerk.Run());
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.health()).contains("to check their dead letters");
+        });
+    }
+
+    @Test
+    void aRefusedCallBesideAnIdLeavesNoReport() {
+        Deployment.alone(on -> {
+            on.script().isCardDeclined = true;
+            on.script().step = (ctx, id) -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Charge());
+            on.script().undo = (ctx, id) -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Refund());
+
+            assertUndoneWithoutDoubt(on, run(on));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAskThatIsRefusedAfterItsReceiversOwnAskWaitsAndKeepsItsId(boolean crashes) {
+        Deployment.everywhere(on -> {
+            on.script().payroll = ctx -> {
+                AccountRef.of(ctx, "ada").once(ctx.requestId().orElseThrow()).ask(new Change(100));
+                throw new IllegalArgumentException("too late");
+            };
+            on.script().step = (ctx, id) -> PayrollRef.of(ctx, "shop").once(id).ask(new Payroll.Pay());
+            on.script().undo = (ctx, id) -> ctx.call(PayrollRef.of(ctx, "shop"), new Payroll.Pay());
+            assertThat(run(on).needsOperator()).isTrue();
+            if (crashes) {
+                on.crash().run();
+            }
+
+            sale(on).ask(Resolve.retry("pay"));
+
+            assertThat(settle(on).needsOperator()).isTrue();
+            assertThat(on.gainOf("ada")).isEqualTo(100);
         });
     }
 

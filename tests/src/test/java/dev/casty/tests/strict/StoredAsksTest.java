@@ -17,6 +17,7 @@ import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.strict.Account.Change;
 import dev.casty.tests.strict.Employer.Way;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,27 @@ class StoredAsksTest {
             assertThat(sale.ask(new GetStatus()).phase()).isEqualTo(Phase.COMPLETED);
             assertThat(List.of("ada", "closed")).extracting(on::gainOf).containsOnly(100L);
             assertThat(on.hazards()).isEmpty();
+        });
+    }
+
+    @Test
+    void anAskThatMayHaveReachedAServiceBeforeItsRefusalKeepsItsId() {
+        Deployment.alone(on -> {
+            var keys = new HashSet<String>();
+            on.script().areResponsesLost = true;
+            on.script().errand = ctx -> on.script().charge("bob");
+            on.script().payroll = ctx -> {
+                keys.add(ctx.requestId().orElseThrow());
+                ClerkRef.of(ctx, "cy").ask(new Clerk.Run());
+            };
+            on.script().wage = ctx -> PayrollRef.of(ctx, "shop").once("wage").ask(new Payroll.Pay());
+            approve(on, Way.DELIVERY);
+            on.script().isCardDeclined = true;
+            on.advance(ofSeconds(30));
+
+            assertThat(on.repair(Status.DEAD_LETTER, RepairAction.RESEND)).isOne();
+
+            assertThat(keys).containsExactly("wage");
         });
     }
 

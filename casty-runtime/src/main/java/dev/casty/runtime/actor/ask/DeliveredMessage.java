@@ -15,22 +15,17 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.turn.Receiver;
-import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Way;
 import dev.casty.spi.ActorType;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The mailbox element for one attempt of a reliable delivery. It is answered once the receiver has handled the message
  * and, if the receiver is durable, committed its change.
  */
-public final class DeliveredMessage extends Ask {
+public final class DeliveredMessage extends RepeatedAsk {
 
     private final DeliveryPosition delivery;
     private final EventBus events;
@@ -44,9 +39,6 @@ public final class DeliveredMessage extends Ask {
     private volatile @Nullable Runnable whenEnded;
     private volatile boolean isRunning;
     private boolean hasReplyTo;
-
-    /** The outcomes of the {@code once} requests that the handler of a call has made, or null if there are none. */
-    private volatile @Nullable Queue<Supplier<RequestOutcome>> requests;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -166,22 +158,6 @@ public final class DeliveredMessage extends Ask {
         return hasReplyTo;
     }
 
-    /** The sender of a call learns of the request with the outcome. */
-    @Override
-    public void madeRequest(Supplier<RequestOutcome> outcome) {
-        if (tag != null) {
-            var known = Objects.requireNonNullElseGet(requests, ConcurrentLinkedQueue<Supplier<RequestOutcome>>::new);
-            known.add(outcome);
-            requests = known;
-        }
-    }
-
-    /** Whether the handler of a call has made a {@code once} request that wasn't refused. */
-    public boolean hasAsked() {
-        var known = requests;
-        return known != null && known.stream().anyMatch(each -> each.get().mayHaveEffect());
-    }
-
     /** Notes that the handler has refused the message on purpose. */
     public void markRefused() {
         isRefused = true;
@@ -290,7 +266,7 @@ public final class DeliveredMessage extends Ask {
         }
         var failure = failure();
         if (failure != null) {
-            return OutcomeCodec.decode(hasAsked() ? OutcomeCodec.afterRequest(failure) : failure, isPermanent(failure));
+            return OutcomeCodec.decode(withTrace(failure), isPermanent(failure));
         }
         var reply = result();
         return new AttemptOutcome.Handled(

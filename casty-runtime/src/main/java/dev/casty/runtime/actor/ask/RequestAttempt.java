@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for one attempt of a {@code once} request, from this node or another. */
-public final class RequestAttempt extends Ask {
+public final class RequestAttempt extends RepeatedAsk {
     private final RequestTag tag;
     private final EventBus events;
     private final Caller caller;
@@ -120,6 +120,6 @@ public final class RequestAttempt extends Ask {
     @Override
     protected void onOutcome(@Nullable Listener listener) {
         var failure = failure();
-        caller.onOutcome(this, failure == null ? result() : null, failure);
+        caller.onOutcome(this, failure == null ? result() : null, failure == null ? null : withTrace(failure));
     }
 }

@@ -20,6 +20,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.CurrentWay;
 import dev.casty.runtime.actor.turn.RequestOutcome;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.OnceKey;
 import java.time.Duration;
@@ -232,15 +233,21 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private RequestOutcome outcomeOf(AskException failure) {
+        var trace = OutcomeCodec.traceIn(failure);
         if (!failure.mayHaveBeenProcessed()) {
             return RequestOutcome.UNHANDLED;
         } else if (mayHaveBeenProcessed
+                || trace == OutcomeCodec.Trace.ONCE_REQUEST
                 || !(failure instanceof ActorFailedException)
                 || isTemporary(failure)
                 || failure.getCause() instanceof CodecException) {
             return RequestOutcome.UNKNOWN;
+        } else if (OutcomeCodec.isRefusal(failure)) {
+            return RequestOutcome.REFUSED;
         }
-        return OutcomeCodec.isRefusal(failure) ? RequestOutcome.REFUSED : RequestOutcome.FAILED;
+        return trace == OutcomeCodec.Trace.OUTSIDE_ASK || Services.areProvidedTo(receiver)
+                ? RequestOutcome.FAILED_OUTSIDE
+                : RequestOutcome.FAILED;
     }
 
     /** Whether the failure comes from the storage or the cluster, rather than from the actor or the message. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
  *     rejects every attempt that is still in transit
  * @param parking null unless the handler has a limit, and the sender can wait for it in storage
+ * @param lostMillis how long ago an attempt without an outcome may have run, or 0 if there is none or the sender doesn't know
  */
 public record DeliveryPosition(
         long sequence,
@@ -23,7 +24,8 @@ public record DeliveryPosition(
         long generation,
         @Nullable DeliveryTerms terms,
         boolean isGivenUp,
-        @Nullable ParkingOffer parking) {
+        @Nullable ParkingOffer parking,
+        long lostMillis) {
     private static final long MAY_WAIT = 1;
     private static final long NO_COPIES = 2;
 
@@ -32,7 +34,7 @@ public record DeliveryPosition(
     }
 
     public DeliveryPosition(long sequence, long number, long previous, long generation, @Nullable DeliveryTerms terms) {
-        this(sequence, number, previous, generation, terms, false, null);
+        this(sequence, number, previous, generation, terms, false, null, 0);
     }
 
     /** Whether the receiver must not be created for this delivery. */

@@ -37,7 +37,6 @@ public final class OutcomeCodec {
 
     private static final String REFUSED_WITH = " with a failure: ";
     private static final String REJECTED_CHANGE = "a retry could repeat a change: ";
-    private static final String AFTER_REQUEST = " (after a once request, which no rollback has undone)";
 
     /** Part of the only violation that another attempt may not have. */
     public static final String UNCONFIRMED = " can't confirm that a message which it has sent before an ask only reads";
@@ -131,15 +130,33 @@ public final class OutcomeCodec {
         return decodeRefusal(failure) != null || (at >= 0 && text.indexOf(": ") > at);
     }
 
-    /** Returns the failure of a call whose handler has made a {@code once} request that wasn't refused. */
-    public static AskException afterRequest(AskException failure) {
+    /** Work of a failed or refusing handler that no rollback has undone. */
+    public enum Trace {
+        NONE(""),
+        /** It has asked an actor that is not durable, or that has a service. */
+        OUTSIDE_ASK(" (after an ask that may have reached a service)"),
+        /** It has made a {@code once} request that wasn't refused. */
+        ONCE_REQUEST(" (after a once request that no rollback has undone)");
+
+        private final String suffix;
+
+        Trace(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
+    public static AskException withTrace(AskException failure, Trace trace) {
         return failure instanceof ActorFailedException && failure.getCause() != null
-                ? new ActorFailedException(failure.getMessage() + AFTER_REQUEST, failure.getCause())
+                ? new ActorFailedException(failure.getMessage() + trace.suffix, failure.getCause())
                 : failure;
     }
 
-    public static boolean isAfterRequest(Throwable failure) {
-        return String.valueOf(failure.getMessage()).endsWith(AFTER_REQUEST);
+    public static Trace traceIn(Throwable failure) {
+        var text = String.valueOf(failure.getMessage());
+        if (text.endsWith(Trace.ONCE_REQUEST.suffix)) {
+            return Trace.ONCE_REQUEST;
+        }
+        return text.endsWith(Trace.OUTSIDE_ASK.suffix) ? Trace.OUTSIDE_ASK : Trace.NONE;
     }
 
     // ---- changes by read-only messages

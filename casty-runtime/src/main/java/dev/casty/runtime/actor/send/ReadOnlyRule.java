@@ -19,6 +19,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.saga.GetResult;
 import java.util.Objects;
@@ -37,6 +38,8 @@ public final class ReadOnlyRule {
     private static final Hazard LATE_RETRY = new Hazard(
             "Check that actor, and use ctx.deliverTo(...) or ctx.call(...). Version 3 of the defaults rejects such a"
                     + " retry");
+    private static final Hazard FORGOTTEN_ATTEMPT =
+            new Hazard("Check that actor, and make the handler's actor durable");
     private static final Hazard RELAYED_REQUEST =
             new Hazard("Make the request in that handler itself, or use ctx.call(...)");
     private static final Hazard OLDER_NODE = new Hazard("Upgrade that node, or check that the message only reads");
@@ -115,6 +118,8 @@ public final class ReadOnlyRule {
         if (receiver instanceof RetryingRequest request) {
             rejectIfGuess(sender, receiver.path());
             sender.beforeRequest(request, (Ask) element);
+        } else if (element instanceof Ask && (!receiver.isDurable() || Services.areProvidedTo(receiver))) {
+            sender.input().askedOutside();
         }
         var origin = new OriginMark(turnOf(sender), isAwaited && Policy.isStrict(sender.actorType()), 0);
         return passOn(sender.environment(), origin, receiver, element);
@@ -216,10 +221,23 @@ public final class ReadOnlyRule {
 
     /** Returns the age with which to repeat a {@code once} request. Older defaults only report one beyond the retention. */
     public static long enforcedAge(SendingActor sender, ActorEndpoint receiver, long ageMillis) {
+        var type = receiver.knownType();
+        if (ageMillis == 0
+                && type != null
+                && sender.input() instanceof DeliveredMessage call
+                && call.delivery().lostMillis() >= type.requestRetention().toMillis()) {
+            // It isn't rejected, because the lost attempt may never have got this far.
+            Supplier<String> occurrence =
+                    () -> attemptOf(sender) + " may repeat a once request of an attempt before a crash, whose id "
+                            + receiver.path() + " has forgotten";
+            sender.environment()
+                    .eventBus()
+                    .hazards()
+                    .report(sender.actorType().actorClass(), FORGOTTEN_ATTEMPT, occurrence);
+        }
         if (Policy.isStrict(sender.actorType())) {
             return ageMillis;
         }
-        var type = receiver.knownType();
         if (type != null && ageMillis >= type.requestRetention().toMillis()) {
             Supplier<String> occurrence = () ->
                     attemptOf(sender) + " repeats a once request after " + receiver.path() + " has forgotten its id";

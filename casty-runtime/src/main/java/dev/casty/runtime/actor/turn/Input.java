@@ -63,6 +63,9 @@ public interface Input {
     /** Called if the handler makes a {@code once} request or runs a transaction, neither of which a rollback undoes. */
     default void madeRequest(Supplier<RequestOutcome> outcome) {}
 
+    /** Called if the handler asks an actor that is not durable, or that has a service. */
+    default void askedOutside() {}
+
     /** Called if the handler has returned a stage. */
     default void runsUntil(CompletionStage<?> stage) {}
 

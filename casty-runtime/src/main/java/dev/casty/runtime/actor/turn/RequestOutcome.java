@@ -2,13 +2,15 @@ package dev.casty.runtime.actor.turn;
 
 /** What the caller of a {@code once} request knows about it. */
 public enum RequestOutcome {
-    /** It is in flight, or may have been handled although its caller got a failure. */
+    /** It is in flight, may have been handled although its caller got a failure, or has led to a request that was. */
     UNKNOWN,
     DONE,
     /** It has reached no handler. */
     UNHANDLED,
     /** Its handler has thrown, and was rolled back. */
     FAILED,
+    /** Like {@link #FAILED}, but the handler may have used a service, its own or another actor's. */
+    FAILED_OUTSIDE,
     /** The receiver has stored its refusal, and repeats that for the same id. */
     REFUSED;
 
@@ -16,8 +18,8 @@ public enum RequestOutcome {
         return this == UNKNOWN || this == DONE;
     }
 
-    /** A failed handler may have used a service, or have made a request of its own. */
+    /** Whether it is anything but refused or unhandled. */
     public boolean mayHaveEffect() {
-        return mayHaveChangedReceiver() || this == FAILED;
+        return mayHaveChangedReceiver() || this == FAILED || this == FAILED_OUTSIDE;
     }
 }

@@ -143,7 +143,10 @@ final class OnceAdmission {
     private Object hasChanged(StoredReply reply) {
         return switch (reply.state()) {
             case DONE -> !reply.reason().equals(StoredReply.UNCHANGED.reason());
-            case REFUSED -> false;
+            case REFUSED ->
+                reply.isRefusalAfterRequest()
+                        ? receiver.noReply(CallSignal.FENCE, "it has made a request of its own")
+                        : false;
             case PENDING -> RequestStatus.PENDING;
             case NO_REPLY -> receiver.noReply(CallSignal.FENCE, "the outcome of the request is no longer stored");
         };

@@ -6,6 +6,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.ask.RepeatedAsk;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
@@ -15,6 +16,7 @@ import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.CallReplies;
@@ -134,15 +136,19 @@ public final class RequestMessage extends ReceivedEffect {
         ask.madeRequest(outcome);
     }
 
-    /** Returns the entry of a request, which for a call records whether an attempt has asked another actor. */
+    @Override
+    public void askedOutside() {
+        ask.askedOutside();
+    }
+
+    /** Returns the entry of a request, which records whether an attempt has made a {@code once} request of its own. */
     Request withEvidence(Request entry) {
-        if (!(ask instanceof DeliveredMessage call)) {
+        if (entry.reply().state() == StoredReply.State.DONE) {
             return entry;
-        } else if (entry.reply().state() != StoredReply.State.DONE
-                && new AskNotes(activation.parts, call.delivery().id()).hasAsked()) {
-            call.madeRequest(() -> RequestOutcome.UNKNOWN);
+        } else if (new AskNotes(activation.parts, OnceAsks.scopeOf(this)).hasAsked()) {
+            madeRequest(() -> RequestOutcome.UNKNOWN);
         }
-        return call.hasAsked() ? entry.afterRequest() : entry;
+        return ask instanceof RepeatedAsk attempt && attempt.hasAsked() ? entry.afterRequest() : entry;
     }
 
     @Override
@@ -257,6 +263,11 @@ public final class RequestMessage extends ReceivedEffect {
         };
     }
 
+    /** A handler without a reply that has asked a gateway has done its work there, even if it has changed nothing here. */
+    private boolean isRelayedOrder(Answer given) {
+        return given.reply() == null && ask instanceof RepeatedAsk attempt && attempt.hasAskedOutside();
+    }
+
     /** Adds the request to the current change. The answer is null if the reply is pending. */
     private void store(@Nullable Answer given) {
         long expiryMillis = receiver.expiry.ofNew(tag, given != null);
@@ -268,6 +279,7 @@ public final class RequestMessage extends ReceivedEffect {
             var reply = given.encode(isCall(), fingerprint(), activation);
             if (ask.origin() != null
                     && reply.state() == StoredReply.State.DONE
+                    && !isRelayedOrder(given)
                     && !activation.turn.hasChanges()
                     && !activation.persistence.effects().reachDurableActor()) {
                 reply = reply.withReason(StoredReply.UNCHANGED.reason());

@@ -60,13 +60,21 @@ public record AskNotes(StateParts parts, String scope) {
         UNHANDLED(false),
         /** A request whose handler was rolled back after a failure. */
         FAILED(false),
+        /** The same if it may have used a service. A later refusal doesn't change that. */
+        FAILED_OUTSIDE(false),
         REFUSED(false),
+        /** A refused request of which an earlier attempt has no outcome. */
+        REFUSED_LATE(false),
         /** A committed delivery. */
         DELIVERED(true),
-        /** A call that was rolled back, or has certainly had no effect. */
+        /** A call or a delivery that a failed attempt has made. */
+        ROLLED_BACK(false),
+        /** A call that has certainly had no effect. */
         CALL_NOT_DONE(false),
         /** A call with an unknown result, whose receiver stands for the outside world. */
         EXTERNAL_CALL_IN_DOUBT(false),
+        /** The same for the only call of its step. */
+        ONLY_CALL_IN_DOUBT(false),
         /** A call with an unknown result, which may have changed any actor. */
         CALL_IN_DOUBT(true);
 
@@ -114,7 +122,9 @@ public record AskNotes(StateParts parts, String scope) {
 
     /** Whether an attempt has made a request that wasn't refused. */
     public boolean hasAsked() {
-        return all().stream().anyMatch(each -> each.kind == Kind.ASKED || each.kind == Kind.FAILED);
+        return all().stream()
+                .anyMatch(each ->
+                        each.kind == Kind.ASKED || each.kind == Kind.FAILED || each.kind == Kind.FAILED_OUTSIDE);
     }
 
     /** Sets a note so that no rollback undoes that. */
@@ -139,7 +149,8 @@ public record AskNotes(StateParts parts, String scope) {
 
     /**
      * Gives the last request a new id if it was refused, because the receiver would only repeat that. An earlier refusal
-     * keeps its id, since the handler has gone on, and may have done something else instead.
+     * keeps its id, since the handler has gone on, and may have done something else instead. So does a request that may have reached a service
+     * before it was refused, because the id may be that service's idempotency key.
      *
      * @param retry identifies the retry; each renews a request at most once
      */

@@ -126,14 +126,18 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return key.startsWith(CALL);
         }
 
-        /** Whether the handler of a call has made a {@code once} request that wasn't refused. */
+        /** Whether the handler has made a {@code once} request that wasn't refused. For a request with an id, only a refusal shows that. */
         public boolean hasAsked() {
-            return isCall() && message.content() != 0;
+            return isCall() ? message.content() != 0 : reply.isRefusalAfterRequest();
         }
 
-        /** Returns this call with {@link #hasAsked}, in a place that earlier releases keep but ignore. */
+        /** Returns this request with {@link #hasAsked}, in a place that earlier releases keep but ignore. */
         public Request afterRequest() {
-            return new Request(key, number, stamp, expiresMillis, new Fingerprint(message.type(), 0, 1), reply, caller);
+            if (isCall()) {
+                return new Request(
+                        key, number, stamp, expiresMillis, new Fingerprint(message.type(), 0, 1), reply, caller);
+            }
+            return reply.state() == StoredReply.State.REFUSED ? answered(reply.afterRequest(), expiresMillis) : this;
         }
 
         /** Whether this is a deferred reply that its caller must be told to fetch. */

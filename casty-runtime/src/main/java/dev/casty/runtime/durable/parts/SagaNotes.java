@@ -53,6 +53,8 @@ public record SagaNotes(StateParts parts) {
         EXTERNAL_ATTEMPT_UNFINISHED(":doubted:"),
         /** The same for a durable receiver. */
         ATTEMPT_UNFINISHED(":unfinished:"),
+        /** An attempt has failed after an ask that may have reached another actor's service. */
+        ASKED_OUTSIDE(":relayed:"),
         /** The receiver has made a {@code once} request that wasn't refused. */
         ASKED(":asked:");
 
@@ -267,8 +269,8 @@ public record SagaNotes(StateParts parts) {
         return note == null ? null : note.reason();
     }
 
-    public void setStepWithPlainSend(@Nullable String step) {
-        set(PLAIN_SEND, step == null ? null : StoredReply.none(step));
+    public void setStepWithPlainSend(String step) {
+        set(PLAIN_SEND, StoredReply.none(step));
     }
 
     /** Returns the ids of the dead letters that an operator has to check. */

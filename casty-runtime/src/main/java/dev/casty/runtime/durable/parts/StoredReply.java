@@ -46,6 +46,9 @@ public record StoredReply(State state, StoredMessage value, String reason) {
     /** Takes the place of the signature for a declared refusal. Earlier releases ignore an exception's signature. */
     private static final String DECLARED = "!";
 
+    /** Follows that for a refusal whose handler has made a {@code once} request. */
+    private static final String AFTER_REQUEST = "?";
+
     private static final char BEFORE_NAME = ':';
 
     /** The exceptions that handlers commonly refuse with. The reason is enough to recreate them. */
@@ -91,6 +94,16 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         var chains = new ExceptionChains(codecs, surroundingsOf(encoder));
         var value = new StoredMessage(chains.nameOf(exception), isDeclared ? DECLARED : "", chains.encode(exception));
         return new StoredReply(State.REFUSED, value, reason);
+    }
+
+    /** Returns this refusal of a {@code once} request, noting that its handler has made one that wasn't refused. */
+    public StoredReply afterRequest() {
+        return new StoredReply(
+                state, new StoredMessage(value.type(), value.signature() + AFTER_REQUEST, value.bytes()), reason);
+    }
+
+    public boolean isRefusalAfterRequest() {
+        return state == State.REFUSED && value.signature().endsWith(AFTER_REQUEST);
     }
 
     /** Returns this refusal for the receiver of a call, which stores the caller in place of the exception's name. */

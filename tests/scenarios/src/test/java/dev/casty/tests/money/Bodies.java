@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /** Places the method bodies of one class according to a {@link Form}. */
 final class Bodies {
+    private static final Pattern CALL = Pattern.compile("ctx\\.call\\((\\w+)Ref");
+
     private final String owner;
     private final Form form;
     private final StringBuilder moved = new StringBuilder();
@@ -18,7 +20,12 @@ final class Bodies {
 
     /** Returns the parameters that the statements use. */
     List<String> parameters(String body) {
-        return Stream.of(owner + "Context ctx", "StepId id", "@Provided World bank", "long[] wage")
+        return Stream.of(
+                        owner + "Context ctx",
+                        "StepId id",
+                        "@Provided World bank",
+                        "@Provided Ledger ledger",
+                        "long[] wage")
                 .filter(each -> Pattern.compile("\\b" + nameOf(each) + "\\b")
                         .matcher(body)
                         .find())
@@ -39,15 +46,19 @@ final class Bodies {
             return (isStatic ? "%sWork.%sBody(%s);\n" : "new %sWork().%sBody(%s);\n").formatted(owner, name, arguments);
         }
         // The generated context, which declares call, doesn't exist yet when the superclass is compiled.
-        if (body.contains("ctx.call")) {
-            parameters += ", BiConsumer<AccountRef, Account.Change> calls";
+        for (var receiver : CALL.matcher(body)
+                .results()
+                .map(each -> each.group(1))
+                .distinct()
+                .toList()) {
+            parameters += ", BiConsumer<%1$sRef, Account.Change> call%1$s".formatted(receiver);
             arguments += ", ctx::call";
         }
         move(
                 "",
                 name,
                 parameters.replace(owner + "Context", "ActorContext<?>"),
-                body.replace("ctx.call", "calls.accept"));
+                CALL.matcher(body).replaceAll("call$1.accept($1Ref"));
         return "%sBody(%s);\n".formatted(name, arguments);
     }
 

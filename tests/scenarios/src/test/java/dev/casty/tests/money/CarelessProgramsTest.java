@@ -32,14 +32,50 @@ class CarelessProgramsTest {
     /** The last release without version 3. */
     private static final String RELEASE = "264ef35a";
 
+    private static final String FIRST_WITH_VERSION_3 = "8f712c37";
+
     @Test
     void version3TreatsAllFormsAlikeAndLosesNoMoneySilently(@TempDir Path scratch) throws Exception {
-        var trials = run(Depth.of(1, 2, 200), Defaults.V3, scratch);
+        int seeds = Depth.of(1, 2, 200);
+        var trials = run(seeds, Defaults.V3, scratch);
 
         var runs = trials.stream()
                 .collect(Collectors.groupingBy(
                         each -> each.program().name() + "/" + each.run(), TreeMap::new, Collectors.toList()));
         requireNone(runs.values().stream().flatMap(forms -> problems(forms).limit(1)));
+        if (Depth.of(0, 0, 1) > 0) {
+            compareWithRelease(
+                    trials,
+                    runOnRelease(FIRST_WITH_VERSION_3, seeds, Defaults.V3, scratch.resolve("right.properties")));
+        }
+    }
+
+    /** A run that was right must stay so, unless the verdict on its step is unknown. Prints those by cause. */
+    private static void compareWithRelease(List<Trial> trials, Properties right) {
+        var changed = trials.stream()
+                .filter(each -> right.containsKey(each.key()) && each.outcome() != Outcome.RIGHT)
+                .toList();
+        System.out.println("of " + right.size() + " runs that were right, these now wait: "
+                + changed.stream()
+                        .collect(Collectors.groupingBy(
+                                CarelessProgramsTest::causeOf, TreeMap::new, Collectors.counting())));
+        requireNone(changed.stream()
+                .filter(each -> each.outcome() != Outcome.HELD || doubtOf(each).isEmpty())
+                .map(each -> each.describe("was " + right.getProperty(each.key()))));
+    }
+
+    private static String causeOf(Trial trial) {
+        boolean isDocumented = trial.program() instanceof SagaProgram saga && saga.hasDocumentedShape();
+        return doubtOf(trial) + (isDocumented ? " in a documented shape" : " in another shape");
+    }
+
+    private static String doubtOf(Trial trial) {
+        if (trial.details().contains("is not retried until")) {
+            return "a parked rejection";
+        } else if (trial.step().isEmpty() && trial.details().contains("may have left work half done")) {
+            return "a withheld undo with a report";
+        }
+        return trial.program() instanceof SagaProgram saga ? saga.causeOfDoubt(trial.step()) : "";
     }
 
     @ParameterizedTest
@@ -47,7 +83,7 @@ class CarelessProgramsTest {
     void aRunThatWasRightKeepsItsResult(Defaults defaults, @TempDir Path scratch) throws Exception {
         int seeds = Depth.of(0, 0, 200);
         assumeTrue(seeds > 0, "runs before a release, or with a numeric depth");
-        var right = runOnRelease(seeds, defaults, scratch.resolve("right.properties"));
+        var right = runOnRelease(RELEASE, seeds, defaults, scratch.resolve("right.properties"));
 
         var trials = run(seeds, defaults, scratch);
 
@@ -95,21 +131,22 @@ class CarelessProgramsTest {
         }
     }
 
-    private static Properties runOnRelease(int seeds, Defaults defaults, Path file) throws Exception {
+    private static Properties runOnRelease(String release, int seeds, Defaults defaults, Path file) throws Exception {
         var classPath = String.join(
                 File.pathSeparator,
-                Released.classPath(RELEASE, "annotations", "runtime", "processor", "testkit", "cluster", "journal"),
+                Released.classPath(release, "annotations", "runtime", "processor", "testkit", "cluster", "journal"),
                 Sources.classPathOf(Trials.class, Compiled.class));
         var output = Jvm.of(
                         classPath,
                         Trials.class.getName(),
                         "-Dslf4j.internal.verbosity=ERROR",
+                        "-D" + Trials.FORMS + "=" + System.getProperty(Trials.FORMS, ""),
                         "-Xms512m",
                         "-XX:TieredStopAtLevel=4",
                         "-Djdk.virtualThreadScheduler.parallelism=1")
                 .run(Long.toString(Seeds.first()), Integer.toString(seeds), defaults.name(), file.toString())
                 .requireSuccess();
-        System.out.print(defaults + " on " + RELEASE + ":\n" + output);
+        System.out.print(defaults + " on " + release + ":\n" + output);
         var right = new Properties();
         try (var in = Files.newBufferedReader(file)) {
             right.load(in);

@@ -30,6 +30,9 @@ public interface Client {
     /** Makes the deposit for which a handler polls. */
     void deposit(ActorSystem system);
 
+    /** Changes an account with a {@code once} ask, for the {@link Ledger}. */
+    void change(ActorSystem system, String id, String account, long euros);
+
     boolean hasPaid(ActorSystem system);
 
     long cash(ActorSystem system);

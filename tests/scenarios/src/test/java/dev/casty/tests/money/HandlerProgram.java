@@ -15,6 +15,7 @@ record HandlerProgram(long seed, Client.Trigger trigger, Habit habit, Transfer t
             Transfer.CATCHING_HELPER,
             Transfer.SENDING_HELPER,
             Transfer.CAUGHT_ASK,
+            Transfer.START_HOOK,
             Transfer.TRANSACTION,
             Transfer.ONCE_TRANSACTION);
 

@@ -7,10 +7,17 @@ import java.util.Map;
  * The results that a user sees once the faults of a run have ended, and the oracle that judges them.
  *
  * @param holds the stuck effects, a saga's reason to wait for an operator, and the error of a client's last attempt
+ * @param step the step at which an unfinished saga is
  * @param hazards the health warnings about code that may lose or duplicate data
+ * @param reports what tells an operator that the books may be wrong. For a saga, that is only the final {@code health()}
  */
 record Observation(
-        Ending ending, Map<String, Long> balances, List<String> holds, List<String> hazards, List<String> deadLetters) {
+        Ending ending,
+        Map<String, Long> balances,
+        List<String> holds,
+        String step,
+        List<String> hazards,
+        List<String> reports) {
     enum Ending {
         COMPLETED,
         UNDONE,
@@ -33,7 +40,7 @@ record Observation(
         if (!holds.isEmpty() && plan.entrySet().stream().allMatch(this::isWithin)) {
             return Outcome.HELD;
         }
-        return hazards.isEmpty() && deadLetters.isEmpty() ? Outcome.SILENTLY_WRONG : Outcome.REPORTED;
+        return reports.isEmpty() ? Outcome.SILENTLY_WRONG : Outcome.REPORTED;
     }
 
     private boolean isWithin(Map.Entry<String, Long> planned) {

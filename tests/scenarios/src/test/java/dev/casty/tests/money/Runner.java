@@ -1,5 +1,6 @@
 package dev.casty.tests.money;
 
+import dev.casty.ActorSystem;
 import dev.casty.Health;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
@@ -10,8 +11,11 @@ import dev.casty.tests.money.Observation.Ending;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one program in a simulation of its own. It uses only the public API, so it also works with released jars. */
 final class Runner {
@@ -27,6 +31,10 @@ final class Runner {
     private final World world;
     private final List<String> holds = new ArrayList<>();
     private final List<String> hazards = new ArrayList<>();
+    private String step = "";
+
+    /** The running system, for the ledger, which actors use on their own threads. */
+    private volatile @Nullable ActorSystem running;
 
     private Runner(Simulation simulation, Client client, Program program, Faults faults) {
         this.simulation = simulation;
@@ -50,7 +58,9 @@ final class Runner {
     }
 
     private Observation play() {
-        simulation.provide(World.class, world).slowDisk(COMMIT, COMMIT);
+        Ledger ledger = (id, account, euros) ->
+                world.around(account, () -> client.change(Objects.requireNonNull(running), id, account, euros));
+        simulation.provide(World.class, world).provide(Ledger.class, ledger).slowDisk(COMMIT, COMMIT);
         var reply = start();
         if (reachesCrash()) {
             collectHazards();
@@ -76,6 +86,7 @@ final class Runner {
 
     private CompletableFuture<?> start() {
         var system = simulation.system();
+        running = system;
         return switch (program) {
             case HandlerProgram handler ->
                 client.trigger(system, handler.name(), handler.trigger()).toCompletableFuture();
@@ -109,11 +120,15 @@ final class Runner {
         }
         system.inspector().stuckEffects().forEach(each -> holds.add(each.toString()));
         collectHazards();
-        return new Observation(ending, balances, holds, hazards, deadLetters());
+        var reports = program instanceof SagaProgram
+                ? system.health().reasons().stream().map(Health.Reason::text).toList()
+                : Stream.concat(hazards.stream(), deadLetters().stream()).toList();
+        return new Observation(ending, balances, holds, step, hazards, reports);
     }
 
     private Ending sagaEnding() {
         var status = simulation.await(client.ask(simulation.system(), program.name(), Client.Request.STATUS));
+        step = status.step();
         if (status.needsOperator()) {
             holds.add(status.reason());
         }
@@ -134,17 +149,15 @@ final class Runner {
     private void collectHazards() {
         simulation.system().health().reasons().stream()
                 .map(Health.Reason::text)
-                .filter(each -> each.contains("may lose or duplicate data"))
+                .filter(each -> each.contains("may lose or duplicate data") || each.contains("Casty has rejected"))
                 .forEach(hazards::add);
     }
 
-    /** Leaves out an approval that an undone saga no longer needs, because it reveals nothing about the money. */
     private List<String> deadLetters() {
         var filter = EffectFilter.all().withStatus(EffectReport.Status.DEAD_LETTER);
         var page = simulation.await(
                 simulation.system().inspector().operations().effects(filter, "", Operations.MAX_LIMIT));
         return page.effects().stream()
-                .filter(each -> !each.message().endsWith("Approval"))
                 .map(each -> each.message() + " to " + each.receiver() + ": " + each.lastError())
                 .toList();
     }

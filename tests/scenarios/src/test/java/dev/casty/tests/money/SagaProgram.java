@@ -21,8 +21,26 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
             Transfer.ONCE_TRANSACTION,
             Transfer.PROVIDED_BANK,
             Transfer.RECORD_BANK);
-    private static final List<Transfer> UNSAFE =
-            List.of(Transfer.ASK, Transfer.ASK, Transfer.SEND_BEFORE_READ, Transfer.HELPER, Transfer.CATCHING_HELPER);
+    private static final List<Transfer> UNSAFE = List.of(
+            Transfer.ASK,
+            Transfer.SEND_BEFORE_READ,
+            Transfer.HELPER,
+            Transfer.CATCHING_HELPER,
+            Transfer.SEND,
+            Transfer.UNAWAITED_ASK,
+            Transfer.START_HOOK);
+
+    /** Version 3 accepts these, but a failure can leave their outcome unknown. */
+    private static final List<Transfer> INDIRECT = List.of(
+            Transfer.TELLER_CALL,
+            Transfer.TELLER_ASK,
+            Transfer.CASHIER_CALL,
+            Transfer.CASHIER_ASK,
+            Transfer.BROKER_CALL,
+            Transfer.BROKER_ASK,
+            Transfer.GATEWAY_CALL,
+            Transfer.LEDGER,
+            Transfer.BANK_WITHOUT_ID);
 
     enum Kind {
         START,
@@ -32,15 +50,60 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
         POINT_OF_NO_RETURN
     }
 
-    /** One change of a balance, and how an undo method would reverse it. */
-    record Leg(String account, long euros, Transfer transfer, Transfer reversal) {}
+    /**
+     * One change of a balance, and how an undo method would reverse it.
+     *
+     * @param followsRequest whether a request to a service separates it from the step's previous change
+     */
+    record Leg(String account, long euros, Transfer transfer, Transfer reversal, boolean followsRequest) {
+        Stream<String> sites() {
+            var before = followsRequest || transfer.isBetweenRequests()
+                    ? Stream.of(account + World.BEFORE)
+                    : Stream.<String>empty();
+            var after = transfer.isBetweenRequests() ? Stream.of(account + World.AFTER) : Stream.<String>empty();
+            return Stream.of(Stream.of(account), before, after).flatMap(each -> each);
+        }
+    }
 
     /**
      * A method of the saga. Without legs, it only computes.
      *
      * @param mails whether it ends with a request to a service, whose site has the step's name
      */
-    record Step(String name, Kind kind, List<Leg> legs, boolean mails, boolean hasTimeout) {}
+    record Step(String name, Kind kind, List<Leg> legs, boolean mails, boolean hasTimeout) {
+        /** Returns whether it makes only calls, one transaction, or one external request with its id, and is undone in the same way. */
+        boolean hasDocumentedShape() {
+            boolean isSingle = legs.size() == 1
+                    && List.of(Transfer.ONCE_TRANSACTION, Transfer.PROVIDED_BANK)
+                            .contains(legs.getFirst().transfer())
+                    && legs.getFirst().reversal() == legs.getFirst().transfer();
+            return !mails
+                    && (isSingle
+                            || legs.stream()
+                                    .allMatch(each -> each.transfer().isCall()
+                                            && each.reversal().isCall()
+                                            && !each.followsRequest()));
+        }
+
+        /** Returns why a failure may leave its outcome unknown, or an empty string. */
+        String causeOfDoubt() {
+            var transfers = legs.stream().map(Leg::transfer).toList();
+            if (transfers.contains(Transfer.BROKER_CALL) || transfers.contains(Transfer.GATEWAY_CALL)) {
+                return "a call whose receiver makes a once ask";
+            } else if (transfers.contains(Transfer.TELLER_CALL)) {
+                return "a call whose receiver has a service";
+            } else if (legs.stream()
+                    .anyMatch(each ->
+                            each.transfer().isBookedByBank() && !each.reversal().isExternal())) {
+                return "an undo that addresses an actor with a service";
+            }
+            return transfers.contains(Transfer.ONCE_ASK)
+                            || transfers.contains(Transfer.BROKER_ASK)
+                            || transfers.contains(Transfer.LEDGER)
+                    ? "a step's once asks"
+                    : "";
+        }
+    }
 
     /** Every fourth saga is careful. */
     static SagaProgram generate(long seed) {
@@ -88,6 +151,19 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
                         && legs().anyMatch(each -> each.transfer().hasExpiringId()));
     }
 
+    boolean hasDocumentedShape() {
+        return steps.stream().allMatch(Step::hasDocumentedShape);
+    }
+
+    /** Returns the cause of doubt of the step with this name. */
+    String causeOfDoubt(String step) {
+        return steps.stream()
+                .filter(each -> each.name().equals(step))
+                .map(Step::causeOfDoubt)
+                .findFirst()
+                .orElse("");
+    }
+
     boolean lacksUndo() {
         return steps.stream().limit(steps.size() - 1).anyMatch(each -> each.kind() == Kind.WITHOUT_UNDO);
     }
@@ -102,7 +178,7 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
 
     private List<String> sites(Predicate<Transfer> filter) {
         return Stream.concat(
-                        legs().filter(each -> filter.test(each.transfer())).map(Leg::account),
+                        legs().filter(each -> filter.test(each.transfer())).flatMap(Leg::sites),
                         steps.stream().filter(Step::mails).map(Step::name))
                 .toList();
     }
@@ -145,12 +221,18 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
 
         private void addDebits() {
             var first = debit(transfer());
-            boolean hasSecond =
-                    (first.transfer() == Transfer.ONCE_ASK || first.transfer() == Transfer.PROVIDED_BANK) && slips(3);
-            var second = first.transfer().isExternal() || dice.oneIn(2) ? Transfer.CALL : Transfer.ONCE_ASK;
-            addStep(
-                    slips(12) ? Kind.WITHOUT_UNDO : Kind.UNDOABLE,
-                    hasSecond ? List.of(first, debit(second)) : List.of(first));
+            boolean mayHaveSecond = first.transfer() == Transfer.ONCE_ASK
+                    || first.transfer() == Transfer.LEDGER
+                    || first.transfer() == Transfer.PROVIDED_BANK
+                    || first.transfer() == Transfer.BANK_WITHOUT_ID;
+            var legs = new ArrayList<>(List.of(first));
+            if (mayHaveSecond && slips(2)) {
+                var second = debit(first.transfer().isExternal() || dice.oneIn(2) ? Transfer.CALL : Transfer.ONCE_ASK);
+                boolean followsRequest = !first.transfer().isExternal() && dice.oneIn(2);
+                legs.add(new Leg(
+                        second.account(), second.euros(), second.transfer(), second.reversal(), followsRequest));
+            }
+            addStep(slips(12) ? Kind.WITHOUT_UNDO : Kind.UNDOABLE, List.copyOf(legs));
         }
 
         private void addStep(Kind kind, List<Leg> legs) {
@@ -165,15 +247,22 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
         }
 
         private Leg leg(String account, long euros, Transfer transfer) {
-            if (transfer.isExternal() || dice.oneIn(2)) {
-                return new Leg(account, euros, transfer, transfer);
+            return new Leg(account, euros, transfer, reversalOf(transfer), false);
+        }
+
+        private Transfer reversalOf(Transfer transfer) {
+            if (transfer.isBookedByBank()) {
+                boolean isDirect =
+                        transfer == Transfer.PROVIDED_BANK || transfer == Transfer.RECORD_BANK || dice.oneIn(2);
+                return isDirect ? transfer : dice.oneOf(List.of(Transfer.TELLER_CALL, Transfer.TELLER_DELIVERY));
+            } else if (transfer != Transfer.LEDGER && dice.oneIn(2)) {
+                return transfer;
             }
-            var reversal = slips(6) ? Transfer.ASK : dice.oneOf(List.of(Transfer.CALL, Transfer.DELIVERY));
-            return new Leg(account, euros, transfer, reversal);
+            return slips(6) ? Transfer.ASK : dice.oneOf(List.of(Transfer.CALL, Transfer.DELIVERY));
         }
 
         private Transfer transfer() {
-            return dice.oneOf(slips(8) ? UNSAFE : SAFE);
+            return dice.oneOf(slips(8) ? UNSAFE : slips(2) ? INDIRECT : SAFE);
         }
 
         private boolean slips(int oneIn) {

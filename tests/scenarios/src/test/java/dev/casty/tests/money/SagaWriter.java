@@ -2,6 +2,7 @@ package dev.casty.tests.money;
 
 import dev.casty.tests.money.SagaProgram.Leg;
 import dev.casty.tests.money.SagaProgram.Step;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ final class SagaWriter {
 
     String declaration() {
         var methods = saga.steps().stream().map(this::methods).collect(Collectors.joining());
+        for (var each : List.of("Broker", "Cashier", "Gateway", "Teller")) {
+            methods +=
+                    "@OnResult(%1$s.class) void of%1$s(Account.Change call, Result<Void> result) {}\n".formatted(each);
+        }
         return """
             @Saga
             @Keyed("%1$s")
@@ -69,6 +74,10 @@ final class SagaWriter {
     private static String work(Step step) {
         var code = new StringBuilder(step.legs().isEmpty() ? "long fee = 100 / 50;\n" : "");
         for (var leg : step.legs()) {
+            code.append(
+                    leg.followsRequest()
+                            ? "World.current().request(\"%s\");\n".formatted(leg.account() + World.BEFORE)
+                            : "");
             code.append(leg.transfer()
                     .code('"' + leg.account() + '"', Long.toString(leg.euros()), "\"order\"", "id.toString()"));
         }
@@ -79,6 +88,7 @@ final class SagaWriter {
         var name = '"' + leg.account() + '"';
         return switch (leg.reversal()) {
             case PROVIDED_BANK -> "bank.cancel(id.toString());\n";
+            case BANK_WITHOUT_ID -> "bank.cancel(%s);\n".formatted(name);
             case RECORD_BANK -> "new Payout(%s, %d).cancel();\n".formatted(name, leg.euros());
             default -> leg.reversal().code(name, Long.toString(-leg.euros()), "\"refund\"", "id.forUndo().toString()");
         };

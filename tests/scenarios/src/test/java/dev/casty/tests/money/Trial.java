@@ -6,19 +6,36 @@ import java.util.List;
  * One run of a program in one form.
  *
  * @param run the index in {@link Program#runs}
+ * @param step the step at which an unfinished saga is
  * @param result the outcome with the ending and the balances, which is compared between forms and releases
  */
-record Trial(Program program, int run, Form form, Outcome outcome, String result, boolean hasHazard, String details) {
+record Trial(
+        Program program,
+        int run,
+        Form form,
+        Outcome outcome,
+        String result,
+        String step,
+        boolean hasHazard,
+        String details) {
     static Trial observed(Program program, int run, Form form, Observation seen) {
         var outcome = seen.judge(program.plan());
         var result = outcome + " " + seen.ending() + " " + seen.balances();
-        var details = List.of(seen.holds(), seen.hazards(), seen.deadLetters()).toString();
-        return new Trial(program, run, form, outcome, result, !seen.hazards().isEmpty(), details);
+        var details = List.of(seen.holds(), seen.hazards(), seen.reports()).toString();
+        return new Trial(
+                program,
+                run,
+                form,
+                outcome,
+                result,
+                seen.step(),
+                !seen.hazards().isEmpty(),
+                details);
     }
 
     static Trial rejected(Program program, int run, Form form, String error) {
         var outcome = Outcome.REJECTED_BY_COMPILER;
-        return new Trial(program, run, form, outcome, outcome.name(), false, error);
+        return new Trial(program, run, form, outcome, outcome.name(), "", false, error);
     }
 
     String key() {

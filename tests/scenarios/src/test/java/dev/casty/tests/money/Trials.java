@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Compiles programs in batches, and runs each in every form. */
 final class Trials {
+    static final String FORMS = "casty.forms";
+
     private static final int BATCH_SIZE = 50;
 
     private final Defaults defaults;
@@ -27,6 +29,14 @@ final class Trials {
     private Trials(Defaults defaults, Path scratch) {
         this.defaults = defaults;
         this.scratch = scratch;
+    }
+
+    /** Returns the forms that {@code -Dcasty.forms} lists, or all of them. */
+    static List<Form> forms() {
+        var listed = System.getProperty(FORMS, "");
+        return listed.isEmpty()
+                ? List.of(Form.values())
+                : Stream.of(listed.split(",")).map(Form::valueOf).toList();
     }
 
     /** Runs with a release's jars. Takes the first seed, the number of seeds, the defaults and a file for the right runs. */
@@ -49,7 +59,7 @@ final class Trials {
         var sorted = new ArrayList<>(programs);
         sorted.sort(Comparator.comparing(each -> each instanceof SagaProgram saga && saga.lacksUndo()));
         for (int i = 0; i < sorted.size(); i += BATCH_SIZE) {
-            for (var form : Form.values()) {
+            for (var form : forms()) {
                 all.runBatch(sorted.subList(i, Math.min(i + BATCH_SIZE, sorted.size())), form);
             }
         }

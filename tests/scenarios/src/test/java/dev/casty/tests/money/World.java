@@ -15,6 +15,9 @@ public final class World {
     /** Careless code reaches its services statically. Runs are sequential. */
     private static final AtomicReference<World> CURRENT = new AtomicReference<>();
 
+    static final String BEFORE = "-before";
+    static final String AFTER = "-after";
+
     private final Faults faults;
     private final Supplier<Duration> time;
     private final Set<String> reached = new HashSet<>();
@@ -54,6 +57,13 @@ public final class World {
             hasRefused = true;
             throw new StepRefusedException(site + " refuses");
         }
+    }
+
+    /** Does an account's work between two requests, either of which may fail or refuse. */
+    public void around(String account, Runnable work) {
+        request(account + BEFORE);
+        work.run();
+        request(account + AFTER);
     }
 
     /** Pays once for each id. During an outage, the bank pays and its response is lost. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A simulation with one {@link Sale}. */
 record Sales(Simulation sim, Market market, MemoryJournal journal) {
     static void simulate(Consumer<Sales> test) {
-        var market = new Market();
+        var market = Market.install();
         var journal = new MemoryJournal();
         Simulation.run(1, journal, sim -> test.accept(new Sales(sim.provide(Market.class, market), market, journal)));
     }

@@ -4,9 +4,8 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
-import dev.casty.annotation.Provided;
 
-/** An account with 1,000 cents, which fails or refuses while the {@link Market} says so. */
+/** An account with 1,000 cents, which fails or refuses while the {@link Market} says so. It has no service, so a failed call has had no effect. */
 @Actor
 @Durable
 @Keyed("sagas.till")
@@ -16,16 +15,16 @@ final class Till {
     record Read() {}
 
     private final String owner;
-    private final Market market;
+
     long cents = 1_000;
 
-    Till(String owner, @Provided Market market) {
+    Till(String owner) {
         this.owner = owner;
-        this.market = market;
     }
 
     @On
     void change(Change change, TillContext ctx) {
+        var market = Market.current();
         if (market.failing.contains(owner)) {
             throw new IllegalStateException("the till is down");
         } else if (market.closed.contains(owner) || cents + change.cents() < 0) {

@@ -4,10 +4,10 @@ import dev.casty.AskException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.verdict.Evidence;
 import dev.casty.runtime.durable.effects.verdict.Evidence.Answer;
-import dev.casty.runtime.durable.effects.verdict.Services;
 import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.OutboxEntry;
@@ -27,8 +27,11 @@ public record CallEvidence(Activation activation) {
 
     /** Records the failure of an attempt. A receiver that is not durable refuses with a permanent one. */
     void attemptFailed(String id, Throwable failure, boolean isPermanent, boolean isDurable) {
-        if (OutcomeCodec.isAfterRequest(failure)) {
+        var trace = OutcomeCodec.traceIn(failure);
+        if (trace == OutcomeCodec.Trace.ONCE_REQUEST) {
             notes().add(id, CallFact.ASKED);
+        } else if (trace == OutcomeCodec.Trace.OUTSIDE_ASK && isDurable) {
+            notes().add(id, CallFact.ASKED_OUTSIDE);
         }
         if (!isDurable && !isPermanent) {
             notes().add(id, CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
@@ -59,6 +62,15 @@ public record CallEvidence(Activation activation) {
                 of(call, receiver, message, Policy.of(activation.type()).waitsInDoubt()));
     }
 
+    /** Whether a withdrawal that its durable receiver confirms would leave a pending call unknown. */
+    boolean doubtsWithdrawal(Call call, ActorType<?, ?> receiver) {
+        var withdrawn = rejected(
+                call,
+                Services.areProvidedTo(receiver),
+                Policy.of(activation.type()).waitsInDoubt());
+        return Verdict.of(withdrawn) == Verdict.UNKNOWN;
+    }
+
     /** Whether a call was refused or withdrawn, but its receiver may have changed an actor, or may have used a service unseen. */
     public boolean contradictsRejection(Call call, Object message) {
         var receiver = CallPeer.at(call.receiver(), activation).type();
@@ -76,15 +88,18 @@ public record CallEvidence(Activation activation) {
                 isStrict && OutcomeCodec.isExpiredResult(message, reply.reason()) ? Answer.MISSING : Answer.REJECTED;
             case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
         };
-        if (answer != Answer.REJECTED) {
-            return new Evidence(answer, false, false, false);
-        }
+        return answer == Answer.REJECTED
+                ? rejected(call, !(message instanceof GetResult) && Services.areProvidedTo(receiver), isStrict)
+                : new Evidence(answer, false, false, false);
+    }
+
+    private Evidence rejected(Call call, boolean hasServices, boolean isStrict) {
         var notes = notes();
         boolean isExternal = notes.has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
         return new Evidence(
-                answer,
+                Answer.REJECTED,
                 isExternal || notes.has(call.id(), CallFact.ATTEMPT_UNFINISHED),
-                isExternal || (isStrict && !(message instanceof GetResult) && Services.areProvidedTo(receiver)),
+                isExternal || (isStrict && hasServices),
                 isStrict && notes.has(call.id(), CallFact.ASKED));
     }
 }

@@ -243,18 +243,25 @@ public final class CallSender {
     /**
      * Withdraws the calls of a saga's step that their receivers have yet to confirm, as part of the running handler's change.
      *
-     * @param mustBeCertain whether to leave out receivers that are not durable, whose result would be unknown
+     * @param mustBeCertain whether to leave out the calls whose result would be unknown, so that they are retried instead
      */
     public void withdrawStepCalls(boolean mustBeCertain) {
         for (var call : open.values()) {
             if (call.isPending()
                     && call.needsCertainty()
                     && call.isUndelivered()
-                    && (!mustBeCertain || call.hasDurableReceiver())) {
+                    && (!mustBeCertain || isCertainIfWithdrawn(call))) {
                 table.abandon(call.stored(), OutcomeCodec.ABANDONED);
                 activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> givenUp(call.id))));
             }
         }
+    }
+
+    /** A parked call is withdrawn in any case, because it wouldn't be retried. */
+    private boolean isCertainIfWithdrawn(OpenCall call) {
+        return call.hasDurableReceiver()
+                && (!evidence.doubtsWithdrawal(call.stored(), call.receiverType())
+                        || activation.failures.ifParked(call.id) != null);
     }
 
     /** The receiver may have answered while the withdrawal was being committed. */

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.parts.SagaNotes;
+import dev.casty.spi.SagaActor;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,8 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 sender.activation.generation(),
                 sender.terms.ofAttempt(destination, delivery),
                 delivery.givingUpFor != null,
-                delivery.isLimited ? sender.parking().offerFor(delivery) : null);
+                delivery.isLimited ? sender.parking().offerFor(delivery) : null,
+                lostMillis());
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, sender.activation.system.events(), this)
@@ -63,6 +65,18 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
             message.mark(new OriginMark(undo, false, 0), activation.system.clock());
         }
         return this;
+    }
+
+    /** A receiver that is not durable forgets its {@code once} asks in a crash. Only a saga stores when it made a call. */
+    private long lostMillis() {
+        var activation = sender.activation;
+        boolean isRelevant = delivery.hasLostAttempt && !destination.channel.isPipelined() && activation.isSaga();
+        var progress =
+                isRelevant && activation.host.instance() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
+        return progress == null
+                ? 0
+                : Math.max(
+                        0, activation.wallMillis() - progress.status().since().toEpochMilli());
     }
 
     /** Addresses a keyed actor directly if it is in memory. Only an activation by key needs the sender's turn. */

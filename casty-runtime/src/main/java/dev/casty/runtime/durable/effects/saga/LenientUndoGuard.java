@@ -2,9 +2,9 @@ package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RetryingRequest;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
-import dev.casty.runtime.durable.effects.verdict.Services;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaStep;
@@ -85,6 +85,7 @@ final class LenientUndoGuard implements UndoGuard {
         var path = message.to().path();
         if (step.hasKnownReceivers()
                 || requests.has(path, Kind.CALL_NOT_DONE)
+                || requests.has(path, Kind.ROLLED_BACK)
                 || messageCounts.getOrDefault(path, 0) != 1) {
             return false;
         }
@@ -96,8 +97,10 @@ final class LenientUndoGuard implements UndoGuard {
     }
 
     private boolean mayReachService(Message message) {
-        return (step.hasRequest() || requests.concerns(message.to().path()))
-                && Services.areProvidedTo(message.to().actorType());
+        var path = message.to().path();
+        boolean mayHaveRun = requests.concerns(path) ? requests.has(path, Kind.ASKED) : step.hasRequest();
+        return requests.has(path, Kind.FAILED_OUTSIDE)
+                || (mayHaveRun && Services.areProvidedTo(message.to().actorType()));
     }
 
     @Override

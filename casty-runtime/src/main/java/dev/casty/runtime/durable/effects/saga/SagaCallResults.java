@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.saga.SagaStatus;
 import dev.casty.spi.GeneratedRef;
@@ -71,17 +72,25 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
         if (verdictOf(message) == Verdict.NOTHING) {
             if (state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep()) {
                 session.notes.addRefusedCall(call);
-            } else if (state.work().calls() + returned.calls() > 1) {
+            } else if (state.work().calls() + returned.calls() > 1
+                    || state.work().effect() != SagaState.Effect.NONE
+                    || !requests.isEmpty()) {
                 requests.callEnded(receiver.path(), Kind.CALL_NOT_DONE);
             }
             reportIfDoubtful(receiver.path(), isExpired, isContradicted);
+            if (session.notes.has(call.id(), SagaNotes.CallFact.ASKED_OUTSIDE)) {
+                driver.reports.receiverHasAskedOutside(receiver.path());
+            }
         } else if (isExpired && session.waitsInDoubt()) {
             session.notes.setExpiredResult(true);
         } else if (session.waitsInDoubt() && !state.work().isUndo()) {
             if (isContradicted) {
                 requests.callEnded(receiver.path(), Kind.CALL_IN_DOUBT);
             } else if (!receiver.actorType().standsFor().durable()) {
-                requests.callEnded(receiver.path(), Kind.EXTERNAL_CALL_IN_DOUBT);
+                boolean isOnlyRequest = state.work().calls() + returned.calls() == 1
+                        && requests.receivers().isEmpty();
+                requests.callEnded(
+                        receiver.path(), isOnlyRequest ? Kind.ONLY_CALL_IN_DOUBT : Kind.EXTERNAL_CALL_IN_DOUBT);
             }
         }
     }

@@ -278,7 +278,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         } else if (step.equals(SagaDriver.DELETION)) {
             driver.deleteUnlessReported();
         } else if (step.equals(SagaReports.REMINDER)) {
-            driver.reports.refresh();
+            driver.reports.reminded();
         } else if (step.equals(SagaDriver.REPORT)) {
             report(driver.state());
         } else if (driver.status().step().equals(step)

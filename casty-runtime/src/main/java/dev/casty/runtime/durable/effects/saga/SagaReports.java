@@ -25,6 +25,18 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
         refresh();
     }
 
+    /** Reports a call that counts as having had no effect, because the asks of its receiver may only read. No rule holds a service to that. */
+    void receiverHasAskedOutside(String receiver) {
+        var occurrence = "has taken a refused or withdrawn call for one without an effect, although " + receiver
+                + " has failed after an ask that may have reached a service";
+        if (session.waitsInDoubt()) {
+            add(session.deadLetters.keep(
+                    new Resume(), "the saga " + occurrence + ". Check that service, and drop this dead letter"));
+        } else {
+            SagaHazard.RELAYED_REQUEST.report(session.activation, occurrence);
+        }
+    }
+
     /** Reports what a saga has left open at its end. */
     void sagaEnded(boolean isUndone) {
         var notes = session.notes;
@@ -42,16 +54,31 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
                     session.activation,
                     "is undone, but a message that it sent outside of its steps may have taken effect");
         }
-        var step = notes.stepWithPlainSend();
+        notes.setUnreversed(List.of());
+        if (reportPlainSend()) {
+            remind(); // the crash that loses the message ends the warning too
+        }
+    }
+
+    private boolean reportPlainSend() {
+        var step = session.notes.stepWithPlainSend();
         if (step != null) {
             SagaHazard.PLAIN_SEND.report(
                     session.activation,
-                    "has ended without knowing whether a durable actor has handled a plain send or askAsync of the"
-                            + " step "
-                            + step + " or of its undo method");
+                    "can't know whether a durable actor has handled a plain send or askAsync of the step " + step
+                            + " or of its undo method");
         }
-        notes.setUnreversed(List.of());
-        notes.setStepWithPlainSend(null);
+        return step != null;
+    }
+
+    /** Handles the {@link #REMINDER}. */
+    void reminded() {
+        reportPlainSend();
+        refresh();
+    }
+
+    private void remind() {
+        cell.remind(SagaNotes.REPORT_REMINDER, WaitingSagas.INTERVAL, Duration.ZERO, saga.sagaTimeout(REMINDER));
     }
 
     /** Forgets the reports that an operator has settled, and lists the saga if others are left. Returns whether they are. */
@@ -70,7 +97,7 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
             var since = Objects.requireNonNull(saga.sagaProgress(), "progress")
                     .status()
                     .since();
-            cell.remind(SagaNotes.REPORT_REMINDER, WaitingSagas.INTERVAL, Duration.ZERO, saga.sagaTimeout(REMINDER));
+            remind();
             activation.hold(DeferredEffect.of(() -> list(waiting, since)));
         } else {
             waiting.settle(activation.path);

@@ -114,7 +114,7 @@ public final class SagaSession {
     /** Observes a {@code once} request that is about to be sent. Returns false if it has yet to be stored. */
     public boolean takesRequest(RetryingRequest request, Ask ask) {
         if (requests != null) {
-            requests.asks(request);
+            requests.asks(request, ask.message());
         } else if (guard != null) {
             guard.ask(request, ask);
         } else {

@@ -212,10 +212,15 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             if (session.waitsInDoubt() && each.getValue() <= 1) {
                 return change;
             }
-            SagaHazard.KEPT_CHANGE.report(
-                    session.activation,
-                    "doesn't undo its refused step " + driver.state().step() + ", which " + change);
+            reportKept(change);
         }
+        requests.receiverOfOrder().ifPresent(each -> reportKept("has had " + each + " use its service"));
         return "";
+    }
+
+    private void reportKept(String work) {
+        SagaHazard.KEPT_CHANGE.report(
+                session.activation,
+                "doesn't undo its refused step " + driver.state().step() + ", which " + work);
     }
 }

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.verdict.Evidence;
@@ -16,6 +17,7 @@ import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.AskNotes.Note;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.OnceKey;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,9 @@ final class StepRequests {
     private final Map<String, RetryingRequest> asked = new HashMap<>();
     private final List<GeneratedRef> called = new ArrayList<>();
     private final List<GeneratedRef> delivered = new ArrayList<>();
+    /** This attempt's requests without a reply to actors with a service. They can only be orders. */
+    private final List<RetryingRequest> orders = new ArrayList<>();
+
     private @Nullable OnceAsks attempt;
 
     StepRequests(Activation activation, String step) {
@@ -49,12 +55,20 @@ final class StepRequests {
 
     // ---- an attempt
 
-    void asks(RetryingRequest request) {
+    void asks(RetryingRequest request, Object message) {
         attempt = attempt == null ? newAttempt() : attempt;
         long ageMillis = attempt.add(request);
         request.setAge(ReadOnlyRule.enforcedAge(activation.turn.actor(), request.receiver(), ageMillis));
         request.mark(new OriginMark(activation.turn.repeatable(), false, 0));
         asked.put(request.path(), request);
+        var type = request.receiver().knownType();
+        if (type != null && !hasReply(type, message) && Services.areProvidedTo(type)) {
+            orders.add(request);
+        }
+    }
+
+    static boolean hasReply(ActorType<?, ?> receiver, Object message) {
+        return receiver.messages().replyOf(receiver.messages().indexOf(message.getClass())) != void.class;
     }
 
     private OnceAsks newAttempt() {
@@ -69,14 +83,22 @@ final class StepRequests {
     void attemptEnded(boolean hasSucceeded) {
         if (attempt != null || !isEmpty()) {
             (attempt == null ? newAttempt() : attempt).attemptEnded(hasSucceeded);
-            called.stream()
-                    .map(GeneratedRef::path)
-                    .filter(each -> asked.containsKey(each) && !has(each, Kind.CALL_NOT_DONE))
-                    .forEach(each -> notes.setDespiteFailure(
-                            notes.all().size(), Note.ofCall(each, Kind.CALL_NOT_DONE), AskNotes.WITH_SCOPE));
         }
-        if (hasSucceeded && !called.isEmpty()) {
+        if (!hasSucceeded) {
+            Stream.concat(
+                            called.stream(),
+                            Policy.of(activation.type()).waitsInDoubt() ? delivered.stream() : Stream.empty())
+                    .map(GeneratedRef::path)
+                    .distinct()
+                    .forEach(this::rolledBack);
+        } else if (!called.isEmpty()) {
             delivered.forEach(each -> notes.add(new Note(each.path(), "", activation.wallMillis(), Kind.DELIVERED)));
+        }
+    }
+
+    private void rolledBack(String receiver) {
+        if (!has(receiver, Kind.ROLLED_BACK)) {
+            notes.setDespiteFailure(notes.all().size(), Note.ofCall(receiver, Kind.ROLLED_BACK), AskNotes.WITH_SCOPE);
         }
     }
 
@@ -112,6 +134,14 @@ final class StepRequests {
         return notes.all().stream().filter(each -> each.receiver().equals(receiver));
     }
 
+    /** Returns an actor that has carried out an order of this attempt, perhaps through its service and without a change. */
+    Optional<String> receiverOfOrder() {
+        return orders.stream()
+                .filter(each -> each.outcome().get() == RequestOutcome.DONE)
+                .map(RetryingRequest::path)
+                .findFirst();
+    }
+
     /** Returns the paths of the actors that the step may have changed. */
     List<String> receivers() {
         return notes.all().stream()
@@ -127,23 +157,25 @@ final class StepRequests {
      * @throws AskException if a later try may succeed
      */
     Verdict verdictOn(ActorEndpoint receiver, boolean hasServices) {
+        boolean isCommitted = has(receiver.path(), Kind.DELIVERED);
         return Verdict.ofParts(notesOf(receiver.path())
+                .filter(each -> !isCommitted || each.kind() != Kind.ROLLED_BACK)
                 .map(each -> Verdict.of(evidenceOf(each, receiver, hasServices)))
                 .toList());
     }
 
     private Evidence evidenceOf(Note note, ActorEndpoint receiver, boolean hasServices) {
         return switch (note.kind()) {
-            case ASKED, FAILED ->
+            case ASKED, FAILED, FAILED_OUTSIDE ->
                 switch (lookUp(receiver, note)) {
                     case HANDLED -> Evidence.HANDLED;
                     case MISSING -> Evidence.MISSING;
                     // A handler that has changed no field may have used a service too.
-                    case REJECTED -> Evidence.rejected(true, hasServices);
+                    case REJECTED -> Evidence.rejected(true, hasServices || note.kind() == Kind.FAILED_OUTSIDE);
                 };
-            case UNHANDLED, REFUSED, CALL_NOT_DONE -> Evidence.rejected(false, hasServices);
+            case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE -> Evidence.rejected(false, hasServices);
             case DELIVERED -> Evidence.HANDLED;
-            case EXTERNAL_CALL_IN_DOUBT, CALL_IN_DOUBT -> Evidence.MISSING;
+            case EXTERNAL_CALL_IN_DOUBT, ONLY_CALL_IN_DOUBT, CALL_IN_DOUBT -> Evidence.MISSING;
         };
     }
 

@@ -3,13 +3,12 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.verdict.Evidence;
-import dev.casty.runtime.durable.effects.verdict.Services;
 import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
-import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaStep;
 import dev.casty.spi.Target;
@@ -38,6 +37,9 @@ final class StrictUndoGuard implements UndoGuard {
     private final List<Message> undecided = new ArrayList<>();
     private final boolean isUndoMethod;
     private boolean hasWithheld;
+
+    /** Whether the method has sent a message to an actor that is not durable. */
+    private boolean usesGateway;
 
     /** Outlasts the method's own {@code catch}. */
     private @Nullable RuntimeException failure;
@@ -68,23 +70,30 @@ final class StrictUndoGuard implements UndoGuard {
         return !step.maySendTo(to.getClass()) && requests.isEmpty();
     }
 
+    /** Whether the step has only called a gateway, with an unknown result, and the method reverses that in another way. */
+    private boolean bypassesGateway() {
+        return isUndoMethod && !usesGateway && requests.has(Kind.ONLY_CALL_IN_DOUBT);
+    }
+
     @Override
     public void deliver(GeneratedRef to, Object message, Runnable send) {
         if (effect.lacksTransaction()) {
             session.deadLetters.keepUnsent(to, message);
-        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED) && !isExternal(to)) {
+        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED || bypassesGateway()) && !isExternal(to)) {
             messageCounts.merge(to.path(), 1, Integer::sum);
             undecided.add(new Message(to, message, send));
         } else {
-            reportIfUnmatched(to.path(), to.actorType());
+            reportIfUnmatched((ActorEndpoint) to.target());
             send.run();
         }
     }
 
     /** An external step may have reached an actor through a static field, and a fan-out may undo a call that was refused. */
-    private void reportIfUnmatched(String receiver, @Nullable ActorType<?, ?> type) {
-        if ((effect == Effect.UNCERTAIN && !hasServices(type)) || requests.has(receiver, Kind.CALL_NOT_DONE)) {
-            SagaHazard.reportUnmatchedUndo(activation, step, receiver);
+    private void reportIfUnmatched(ActorEndpoint receiver) {
+        if (bypassesGateway()
+                || (effect == Effect.UNCERTAIN && !Services.areProvidedTo(receiver))
+                || requests.has(receiver.path(), Kind.CALL_NOT_DONE)) {
+            SagaHazard.reportUnmatchedUndo(activation, step, receiver.path());
         }
     }
 
@@ -93,18 +102,14 @@ final class StrictUndoGuard implements UndoGuard {
     public void ask(RetryingRequest request, Ask ask) {
         var type = request.receiver().knownType();
         if (!isInDoubt()) {
-            reportIfUnmatched(request.path(), type);
+            reportIfUnmatched(request.receiver());
             return;
         }
         messageCounts.merge(request.path(), 1, Integer::sum);
         try {
-            if (isDone(request.receiver(), type)) {
+            if (isDone(request.receiver())) {
                 return;
-            } else if (type == null
-                    || type.messages()
-                                    .replyOf(type.messages()
-                                            .indexOf(ask.message().getClass()))
-                            != void.class) {
+            } else if (type == null || StepRequests.hasReply(type, ask.message())) {
                 throw stop("asks " + request.path() + ", which the step hasn't changed");
             }
             withhold(GeneratedRef.of(type.ref((Target) request.receiver())), ask.message());
@@ -117,7 +122,10 @@ final class StrictUndoGuard implements UndoGuard {
 
     @Override
     public boolean isGuess(GeneratedRef to) {
-        return (isInDoubt() && !isExternal(to)) || requests.has(to.path(), Kind.EXTERNAL_CALL_IN_DOUBT);
+        usesGateway = true;
+        return (isInDoubt() && !isExternal(to))
+                || requests.has(to.path(), Kind.EXTERNAL_CALL_IN_DOUBT)
+                || requests.has(Kind.ONLY_CALL_IN_DOUBT);
     }
 
     @Override
@@ -128,7 +136,8 @@ final class StrictUndoGuard implements UndoGuard {
             throw stop("sends a message that can't be matched with a change");
         }
         for (var each : undecided) {
-            if (isDone(each.receiver(), each.to().actorType())) {
+            boolean isBesideGateway = usesGateway && effect == Effect.COMMITTED && !isInDoubt();
+            if (isBesideGateway || isDone(each.receiver())) {
                 each.send().run();
             } else {
                 withhold(each.to(), each.content());
@@ -140,8 +149,8 @@ final class StrictUndoGuard implements UndoGuard {
     }
 
     /** Returns whether one message reverses the step's work at an actor, or false if there is none. Stops the undo if that is unknown. */
-    private boolean isDone(ActorEndpoint receiver, @Nullable ActorType<?, ?> type) {
-        var verdict = verdictOn(receiver, hasServices(type));
+    private boolean isDone(ActorEndpoint receiver) {
+        var verdict = verdictOn(receiver, Services.areProvidedTo(receiver));
         if (verdict == Verdict.UNKNOWN
                 || (verdict == Verdict.DONE && messageCounts.getOrDefault(receiver.path(), 0) > 1)) {
             throw stop("addresses " + receiver.path()
@@ -157,14 +166,14 @@ final class StrictUndoGuard implements UndoGuard {
         // The undo may be asking an actor with a service to reverse the step's own request to that service.
         return requests.concerns(receiver.path())
                 ? requests.verdictOn(receiver, hasServices)
-                : Verdict.of(Evidence.rejected(step.hasRequest(), hasServices));
+                : Verdict.of(Evidence.rejected(hasExternalWork(), hasServices));
     }
 
     /** An actor that the step never addressed may still pass the message on to a service, so an operator has to look at it. */
     private void withhold(GeneratedRef to, Object message) {
         var deadLetter = session.deadLetters.keepUnsent(to, message);
         hasWithheld = true;
-        if (step.hasRequest() && !requests.concerns(to.path())) {
+        if (hasExternalWork() && !requests.concerns(to.path())) {
             reports.add(deadLetter);
         }
     }
@@ -183,8 +192,8 @@ final class StrictUndoGuard implements UndoGuard {
         }
     }
 
-    private static boolean hasServices(@Nullable ActorType<?, ?> type) {
-        return type == null || Services.areProvidedTo(type);
+    private boolean hasExternalWork() {
+        return step.hasRequest() || requests.has(Kind.ONLY_CALL_IN_DOUBT);
     }
 
     private IllegalStateException stop(String reason) {

@@ -1,9 +1,10 @@
-package dev.casty.runtime.durable.effects.verdict;
+package dev.casty.runtime.actor.turn;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.Recipient;
 import dev.casty.Requirement;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.saga.StepInterceptor;
 import dev.casty.spi.ActorType;
 import java.time.InstantSource;
@@ -30,6 +31,12 @@ public final class Services {
             StepInterceptor.class);
 
     private Services() {}
+
+    /** An actor whose class is unknown here may have some. */
+    public static boolean areProvidedTo(ActorEndpoint actor) {
+        var type = actor.knownType();
+        return type == null || areProvidedTo(type);
+    }
 
     public static boolean areProvidedTo(ActorType<?, ?> type) {
         return type.standsFor().requirements().stream()
