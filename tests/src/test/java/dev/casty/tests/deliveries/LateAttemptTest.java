@@ -27,7 +27,7 @@ class LateAttemptTest {
         new DeliveredMessage(
                         new Courier.Answer(),
                         (ActorEndpoint) courier.target(),
-                        new DeliveryPosition(7, 1, 0, -1, null, isGivenUp, null),
+                        new DeliveryPosition(7, 1, 0, -1, null, isGivenUp, null, 0),
                         new EventBus("sender", () -> 0, task -> {}),
                         (message, outcome) -> outcomes.add(outcome))
                 .transmit();
