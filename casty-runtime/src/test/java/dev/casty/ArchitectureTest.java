@@ -19,18 +19,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.casty.depth.Slow;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.SystemConfig;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.DeferredEffects;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Rollback;
+import dev.casty.runtime.durable.Turn;
+import dev.casty.runtime.durable.TurnPhase;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.system.HostedLocalSystem;
+import dev.casty.spi.ActorType;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -100,6 +107,7 @@ class ArchitectureTest {
             "dev.casty.runtime.durable.inspection.StoredState",
             "dev.casty.runtime.durable.effects.stream.StreamProtocol",
             "dev.casty.runtime.durable.effects.stream.EmitterLocator",
+            "dev.casty.runtime.durable.effects.stream.EventRequest",
             "dev.casty.runtime.storage.file.offline.StagedJournal",
             "dev.casty.runtime.storage.file.offline.FileJournalStates",
             "dev.casty.runtime.storage.journal.TargetJournalKind",
@@ -384,6 +392,45 @@ class ArchitectureTest {
                 .containsOnly("Turn");
     }
 
+    @Test
+    void anInMemoryActorKnowsItsDurableHalfOnlyThroughInterfaces() {
+        var users = CLASSES.that(resideInAPackage("dev.casty.runtime.cell..")).stream()
+                .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                        .anyMatch(use -> resideInAnyPackage(packagesOf(Set.of("durable", "storage")))
+                                .test(use.getTargetClass())))
+                .map(ArchitectureTest::simpleName)
+                .collect(toSet());
+
+        assertThat(users)
+                .containsOnly(
+                        "DurableActor",
+                        "DurableMessages",
+                        "ContextEffects",
+                        "CellEffects",
+                        "LeaseGate",
+                        "StoredSpecs",
+                        "CellRepairs",
+                        "Environment");
+    }
+
+    @Test
+    void aTurnHasOnePhaseAndOneWayToUndo() {
+        assertThat(callersOf(TurnPhase.class, "after")).containsOnly("Turn");
+        assertThat(callersOf(Rollback.class, "of")).containsOnly("Turn");
+        assertThat(CLASSES.get(Turn.class).getMethods())
+                .filteredOn(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                .hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
+    void onlyThePolicyNamesAVersionOfTheDefaults() {
+        assertThat(callersOf(ActorType.class, "defaults")).containsOnly("ActorType", "Policy");
+        assertThat(CLASSES.get(Policy.class).getFields().stream()
+                        .flatMap(field -> field.getAccessesToSelf().stream())
+                        .map(access -> simpleName(access.getOriginOwner())))
+                .containsOnly("Policy");
+    }
+
     /** Reads the sources too, because bytecode doesn't show the types of a pattern switch as a dependency. */
     @Test
     void aCellTellsTheWaysInApartOnlyWhereMessagesEnter() throws IOException {
@@ -413,7 +460,8 @@ class ArchitectureTest {
                         "hasRunningStages",
                         "owesReplyFromMemory",
                         "mayOweReplyFromMemory"))
-                .containsOnly("UnfinishedWork");
+                .containsOnly("DurableActor");
+        assertThat(callersOf(Durability.class, "has")).containsOnly("UnfinishedWork");
     }
 
     @Test

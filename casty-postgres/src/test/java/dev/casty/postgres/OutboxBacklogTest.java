@@ -180,7 +180,7 @@ class OutboxBacklogTest {
                     + " ?::regclass";
             long before = connection.queryLong(fetched, connection.tables().name("outbox"));
             var page = table.nextPage().rows();
-            assertThat(table.readBatch(List.of(new ReceiverScan.Turn(page.getLast(), 256))))
+            assertThat(table.readBatch(List.of(new ReceiverScan.Quota(page.getLast(), 256))))
                     .hasSize(1);
             return connection.queryLong(fetched, connection.tables().name("outbox")) - before;
         });
@@ -201,7 +201,7 @@ class OutboxBacklogTest {
         var relay = OutboxRelayRef.of(system);
         var ticket = UUID.randomUUID();
         var rows = table.readBatch(
-                List.of(new ReceiverScan.Turn(table.nextPage().rows().getFirst(), 256)));
+                List.of(new ReceiverScan.Quota(table.nextPage().rows().getFirst(), 256)));
 
         relay.ask(new OutboxRelay.Reserve(relay.ask(new OutboxRelay.Begin()).version(), ticket));
         var taken = relay.ask(new OutboxRelay.Take(ticket, rows));

@@ -164,8 +164,8 @@ class OutboxTransferTest {
             enqueue(200_000 + i);
         }
 
-        var turn = new ReceiverScan.Turn(table.nextPage().rows().getFirst(), 4);
-        assertThat(table.readBatch(List.of(turn))).hasSize(3);
+        var quota = new ReceiverScan.Quota(table.nextPage().rows().getFirst(), 4);
+        assertThat(table.readBatch(List.of(quota))).hasSize(3);
         drain();
         awaitCredits(wallet(), 200_000, 200_001, 200_002, 200_003);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The explicit switch of existing tables to version 4. A row in the writer table stands for a process of 4e69c452. */
+/** The explicit switch of existing tables to version 4. A row in the writer table stands for a process of Preview 4. */
 class RequestTableUpgradeTest {
     private final Sql sql = new Sql();
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encodings that are used only with peers of protocol 1, which are the releases up to 5c442b65.
+ * The encodings that are used only with peers of protocol 1, which are the releases up to Preview 3.
  *
  * <p>Such a peer announces no {@link Capabilities}. They are inferred from its {@link ItemKind#STORE} item, which has
  * flags for some features, and lists others among the actor classes under names that no class can have. Each kind of request has its own pair
@@ -104,7 +104,7 @@ public final class Protocol1 {
         if (hasInspectionFlag) {
             features.add(Capability.INSPECTION);
         }
-        // All of these came with 5c442b65, which lists keys even if its program has no keyed class and omits KEYED.
+        // All of these came with Preview 3, which lists keys even if its program has no keyed class and omits KEYED.
         if (classes.contains(ADMIN)) {
             features.addAll(List.of(
                     Capability.ADMIN, Capability.KEY_QUERIES, Capability.CALLS_AND_EVENTS, Capability.LOST_COMMITS));

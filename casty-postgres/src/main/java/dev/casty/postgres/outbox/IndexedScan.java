@@ -1,6 +1,7 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.query.Page;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,7 +26,7 @@ final class IndexedScan implements ReceiverScan {
 
     /** With {@code =} instead of {@code BETWEEN}, the planner could walk through all rows by their position. */
     private static final BatchQuery BATCH = new BatchQuery("""
-        unnest(?::text[], ?::integer[]) WITH ORDINALITY AS turn (name, room, place), LATERAL (
+        unnest(?::text[], ?::integer[]) WITH ORDINALITY AS quota (name, room, place), LATERAL (
             SELECT * FROM {outbox} WHERE receiver BETWEEN name AND name ORDER BY receiver, position LIMIT room) own
         """, "place, position");
 
@@ -56,11 +57,11 @@ final class IndexedScan implements ReceiverScan {
     }
 
     @Override
-    public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
+    public List<OutboxRow> readBatch(List<Quota> quotas) throws SQLException {
         return BATCH.run(
                 connection,
-                turns.stream().map(each -> each.oldest().receiver()).toArray(String[]::new),
-                turns.stream()
+                quotas.stream().map(each -> each.oldest().receiver()).toArray(String[]::new),
+                quotas.stream()
                         .mapToInt(each -> Math.min(each.rows(), BatchQuery.maxRowsLike(each.oldest())))
                         .toArray());
     }

@@ -1,7 +1,7 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.ActorSystem;
-import dev.casty.postgres.outbox.ReceiverScan.Turn;
+import dev.casty.postgres.outbox.ReceiverScan.Quota;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Moves rows from the table to the {@link OutboxRelay}, in batches. It holds no lock and depends on no timeout, so any
  * number of processes may run it, and each may pause or crash between any two statements. Not thread-safe.
  *
- * <p>In each <em>round</em>, every receiver with waiting rows gets one turn, for as many of its oldest rows as fit into
+ * <p>In each <em>round</em>, every receiver with waiting rows gets a quota of as many of its oldest rows as fit into
  * the relay and into one batch. The rows of a receiver for which the relay has no room are not read.
  *
  * <p>A row is deleted only after the relay has committed it, and the relay forgets a batch only after it was deleted.
@@ -47,7 +47,7 @@ public final class OutboxTransfer {
 
     private final OutboxRelayRef relay;
 
-    /** The receivers of the current page that have not had their turn. */
+    /** The receivers of the current page that have not had their quota. */
     private List<OldestRow> waiting = List.of();
 
     private boolean isLastPage;
@@ -87,8 +87,8 @@ public final class OutboxTransfer {
         }
         var last = relay.ask(new OutboxRelay.Begin(waiting), TIMEOUT);
         table.delete(epoch, last.ids());
-        var turns = turns(last.room());
-        var rows = turns.isEmpty() ? List.<OutboxRow>of() : table.readBatch(turns);
+        var quotas = quotas(last.room());
+        var rows = quotas.isEmpty() ? List.<OutboxRow>of() : table.readBatch(quotas);
         if (rows.isEmpty()) {
             waiting = List.of();
             noteOutcome(false);
@@ -101,7 +101,7 @@ public final class OutboxTransfer {
         if (taken.isTooLate()) {
             return false;
         }
-        endTurns(turns, rows);
+        useQuotas(quotas, rows);
         noteOutcome(!taken.ids().isEmpty() || !taken.errors().isEmpty());
         table.delete(epoch, taken.ids());
         table.postpone(taken.errors());
@@ -109,21 +109,21 @@ public final class OutboxTransfer {
     }
 
     /** A relay that predates the admission policy reports no room, and takes any number of rows. */
-    private List<Turn> turns(@Nullable List<Integer> room) {
-        var turns = new ArrayList<Turn>();
+    private List<Quota> quotas(@Nullable List<Integer> room) {
+        var quotas = new ArrayList<Quota>();
         for (int i = 0; i < waiting.size(); i++) {
             int rows = room == null ? Integer.MAX_VALUE : room.get(i);
             if (rows > 0) {
-                turns.add(new Turn(waiting.get(i), rows));
+                quotas.add(new Quota(waiting.get(i), rows));
             }
         }
-        return turns;
+        return quotas;
     }
 
-    private void endTurns(List<Turn> turns, List<OutboxRow> batch) {
+    private void useQuotas(List<Quota> quotas, List<OutboxRow> batch) {
         var served = batch.stream().map(row -> row.message().receiver()).collect(Collectors.toSet());
-        waiting = turns.stream()
-                .map(Turn::oldest)
+        waiting = quotas.stream()
+                .map(Quota::oldest)
                 .filter(each -> !served.contains(each.receiver()))
                 .toList();
     }

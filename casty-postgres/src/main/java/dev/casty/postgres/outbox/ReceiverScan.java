@@ -12,7 +12,7 @@ public interface ReceiverScan {
     record Page(List<OldestRow> rows, boolean isLast) {}
 
     /** A receiver, and the number of rows for which the relay has room. */
-    record Turn(OldestRow oldest, int rows) {}
+    record Quota(OldestRow oldest, int rows) {}
 
     /** Returns the next page, which may be empty even if it isn't the last. */
     Page nextPage() throws SQLException;
@@ -22,5 +22,5 @@ public interface ReceiverScan {
      * in the order of their insertion. They are read in one statement, so that no row overtakes one that was committed
      * before it.
      */
-    List<OutboxRow> readBatch(List<Turn> turns) throws SQLException;
+    List<OutboxRow> readBatch(List<Quota> quotas) throws SQLException;
 }

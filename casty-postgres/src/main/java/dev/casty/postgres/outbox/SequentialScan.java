@@ -1,6 +1,7 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.query.Page;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -52,8 +53,10 @@ final class SequentialScan implements ReceiverScan {
     }
 
     @Override
-    public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
+    public List<OutboxRow> readBatch(List<Quota> quotas) throws SQLException {
         return BATCH.run(
-                connection, turns.stream().map(each -> each.oldest().receiver()).toArray(String[]::new), endOfPage);
+                connection,
+                quotas.stream().map(each -> each.oldest().receiver()).toArray(String[]::new),
+                endOfPage);
     }
 }

@@ -2,6 +2,7 @@ package dev.casty.postgres.outbox;
 
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SearchPath;
+import dev.casty.query.Page;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
@@ -50,8 +51,8 @@ public final class SqlOutboxTable implements OutboxTable {
     }
 
     @Override
-    public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
-        return scan.readBatch(turns);
+    public List<OutboxRow> readBatch(List<Quota> quotas) throws SQLException {
+        return scan.readBatch(quotas);
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.Behavior;
 import dev.casty.inspect.Phase;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.BlockingAsk;
@@ -17,19 +15,11 @@ import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.behavior.Stash;
-import dev.casty.runtime.actor.delivery.StoredReplyTo;
-import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.AskFailure;
-import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
-import dev.casty.runtime.actor.host.MarkedFeature;
-import dev.casty.runtime.actor.host.StateMergeRequest;
-import dev.casty.runtime.actor.host.Watchable;
-import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.mailbox.QueueNode;
@@ -37,38 +27,24 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.ReceivingCell;
-import dev.casty.runtime.actor.supervision.ActorFailure;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.Timers;
-import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
-import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.durable.OnceAsks;
-import dev.casty.runtime.durable.StaleInstanceGuard;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.TurnHost;
-import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.fields.InitialValues;
-import dev.casty.runtime.durable.fields.StateTracker;
-import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
-import dev.casty.spi.Restored;
-import dev.casty.spi.SagaActor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,18 +55,18 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Layout.</b> An idle actor must be small, and senders must not share a cache line with the actor's thread. The
  * JVM lays out superclass fields first, so the superclasses separate the queue's tail from its head without padding:
  * {@link LinkedQueue} has the tail, {@link ReceivingCell} the fields that senders read, {@link NamedCell} the rarely
- * written fields, and {@link ScheduledCell} and this class the fields of a turn, ending with the head.
+ * written fields, and {@link ScheduledCell} and this class the fields of a batch, ending with the head.
  *
  * <p><b>Collaborators.</b> Every actor needs {@link Lifecycle}, {@link HandlerInvoker} and {@link Replier}, so they are
  * stateless and add nothing to its size. {@link Children}, {@link Supervisor}, {@link DeathWatch}, {@link Passivation},
- * {@link Timers}, {@link Stash} and {@link CellEffects} have their own state, are created on first use, and are reached
+ * {@link Timers}, {@link Stash} and, for an actor with a journal, its {@link Durability} have their own state, are created on first use, and are reached
  * through {@link ColdFields}. {@link CellContext} maps the methods of the actor's context to them.
  *
- * <p><b>Threads.</b> "The actor's thread" is the thread that runs the current turn. The methods of {@link HostedActor}
- * are thread-safe, and most of them send a {@link SystemMessage}. Unless noted otherwise, everything else, including
+ * <p><b>Threads.</b> "The actor's thread" is the thread that runs the current batch. The methods of {@link HostedActor}
+ * are thread-safe; see {@link HostedCell}. Unless noted otherwise, everything else, including
  * the collaborators, runs on the actor's thread and needs no locks.
  */
-public final class Cell extends ScheduledCell implements CellContext, HostedActor, TurnHost, Watcher {
+public final class Cell extends ScheduledCell implements CellContext, HostedCell, SendingActor {
     private static final VarHandle STOP_REQUESTED;
 
     static {
@@ -117,7 +93,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     Cell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(environment, parent, name, spec);
         context = type().context(this);
-        Lifecycle.attachPersistence(this, name);
+        Lifecycle.attachDurability(this);
     }
 
     /**
@@ -148,24 +124,24 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     /** Starts the actor once the previous actor with the same name has stopped. */
     public void startAfter(Cell predecessor) {
         LifecycleWaits.awaitPredecessor(this, predecessor);
-        predecessor.runInTurn(() -> Lifecycle.launchAfterStop(predecessor, this));
+        predecessor.runBetweenMessages(() -> Lifecycle.launchAfterStop(predecessor, this));
     }
 
-    // ---- turns
+    // ---- batches
 
     @Override
     void launchDurable() {
-        Residency.launch(this, Objects.requireNonNull(persistence(), "persistence"));
+        Residency.launch(this, durable().lifecycle());
     }
 
     @Override
-    void beginTurn() {
+    void beginBatch() {
         if (is(CellState.STARTING)) {
             Lifecycle.activate(this);
-        } else if (hasCold() && isRunning()) {
-            Lifecycle.checkOwnership(this);
-        } else if (hasCold()) {
+        } else if (hasCold() && !isRunning()) {
             LifecycleWaits.beforeResumption(this);
+        } else if (hasCold() && durability() != null) {
+            durable().input().beforeBatch();
         }
     }
 
@@ -178,8 +154,8 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     void handle(Object element) {
         if (hasCold()) {
             HandlerInvoker.warnIfBypassed(this, element);
-            if (UnfinishedWork.owesReplies(this)) {
-                turn().commitCallbacks();
+            if (durability() != null) {
+                durable().input().beforeMessage();
             }
         }
         if (instance == null) {
@@ -188,14 +164,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             HandlerInvoker.process(this, element, null);
         } else {
             switch (envelope) {
-                case DeliveredMessage delivered -> {
-                    var limit = type().limit(delivered.message());
-                    if (limit == null) {
-                        HandlerInvoker.handleDelivery(this, delivered);
-                    } else {
-                        HandlerInvoker.handleLimited(this, delivered, limit);
-                    }
-                }
+                case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask when ask.message() instanceof RuntimeRequest -> HandlerInvoker.answer(this, ask);
                 case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, ask.observed());
@@ -208,8 +177,9 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handleSystem(SystemMessage message) {
-        if (persistence() != null) {
-            turn().settleQueuedCommits();
+        var durable = hasCold() ? durability() : null;
+        if (durable != null) {
+            durable.input().settleQueuedCommits();
         }
         switch (message) {
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
@@ -217,7 +187,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             case SystemMessage.Stop stop -> Lifecycle.stop(this);
             case SystemMessage.Shutdown shutdown -> Lifecycle.shutDown(this);
 
-            case SystemMessage.Remind due -> CellEffects.remind(this);
+            case SystemMessage.Remind due -> {
+                if (durable != null) {
+                    durable.input().wake();
+                }
+            }
             case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
 
             case SystemMessage.Passivate idle -> Passivation.passivateIfIdle(this);
@@ -293,6 +267,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         marks |= (byte) mark;
     }
 
+    void unmark(int mark) {
+        marks &= (byte) ~mark;
+    }
+
     /** Returns the marks and clears them. */
     int takeMarks() {
         int taken = marks;
@@ -356,20 +334,18 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public @Nullable RepeatableTurn repeatableTurn() {
-        return isHolding() ? turn().repeatable() : null;
+        return isHolding() ? durable().output().repeatableTurn() : null;
     }
 
     @Override
     public void beforeRequest(RetryingRequest request, Ask ask) {
         input().madeRequest(request.outcome());
-        boolean isOfStep = instance instanceof SagaActor<?>
-                && hasDurableState()
-                && CellEffects.of(this).saga().takesRequest(request, ask);
+        boolean isOfStep = hasDurableState() && durable().output().isRequestOfStep(request, ask);
         var id = request.id();
         if (!isOfStep && id != null) {
             long ageMillis = storesRequests()
-                    ? turn().onceAsks().add(request)
-                    : ageInMemory(request.path(), id, request.outcome());
+                    ? durable().output().storeRequest(request)
+                    : environment().ageOfRequest(this, request.path(), id, request.outcome());
             request.setAge(ReadOnlyRule.enforcedAge(this, request.receiver(), ageMillis));
         }
     }
@@ -378,43 +354,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     public long beforeTransaction(String id, Supplier<RequestOutcome> outcome) {
         input().madeRequest(outcome);
         return storesRequests()
-                ? turn().onceAsks().addTransaction(id, outcome)
-                : ageInMemory(OnceAsks.TRANSACTION, id, outcome);
+                ? durable().output().storeTransaction(id, outcome)
+                : environment().ageOfRequest(this, null, id, outcome);
     }
 
     private boolean storesRequests() {
-        return Policy.isStrict(type()) && hasDurableState();
-    }
-
-    private long ageInMemory(String receiver, String id, Supplier<RequestOutcome> outcome) {
-        var key = List.of(path(), OnceAsks.scopeOf(input()), receiver, id);
-        return environment().effects().requestAges().of(key, outcome, wallMillis());
-    }
-
-    // ---- actions that a rollback undoes
-
-    /** Returns the running turn, or null if the actions of the current handler or hook take effect at once. */
-    @Nullable
-    Turn reversibleTurn() {
-        var turn = hasCold() ? cold().turn : null;
-        return turn != null && turn.isReversible() && isAlive() ? turn : null;
-    }
-
-    /** Performs an action that ends earlier work, once the running turn can no longer be rolled back. */
-    void atEnd(Turn.Target target, Runnable action) {
-        var turn = reversibleTurn();
-        if (turn == null) {
-            action.run();
-        } else {
-            turn.atEnd(target, action);
-        }
-    }
-
-    void onRollback(Turn.Target target, Runnable undo) {
-        var turn = reversibleTurn();
-        if (turn != null) {
-            turn.onRollback(target, undo);
-        }
+        return hasDurableState() && Policy.of(type()).storesOnceAsks();
     }
 
     // ---- instance and behaviors
@@ -427,8 +372,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return context.self();
     }
 
-    @Override
-    public Object instance() {
+    Object instance() {
         return Objects.requireNonNull(instance, "instance");
     }
 
@@ -470,12 +414,17 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         behaviorStack = stack;
     }
 
-    @Override
-    public List<Behavior> behaviors() {
+    List<Behavior> behaviors() {
         return BehaviorStack.list(behaviorStack);
     }
 
     // ---- state
+
+    /** Returns the top-level ancestor, which is the actor itself if it has no parent. */
+    Cell root() {
+        var parent = parent();
+        return parent == null ? this : parent.root();
+    }
 
     /** Returns the lifecycle state as the inspection API reports it. Thread-safe. */
     public Phase phase() {
@@ -527,12 +476,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- stopping
 
     @Override
-    public boolean wasErased() {
-        var persistence = persistence();
-        return persistence != null && persistence.wasErased();
-    }
-
-    @Override
     public boolean isTerminating() {
         return (stopRequested || isStopping()) && (isStopped() || !outlivesStop());
     }
@@ -568,29 +511,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public void beforeNodeLeaves(long graceNanos, AskFailure refusal) {
-        // Seeing the cell idle makes its last turn visible, and saves a turn for most actors of a large shard.
-        if (plan().durable() && !(isIdle() && stashIfAny() == null)) {
-            runInTurn(() -> {
-                if (UnfinishedWork.has(this, Work.STASHED)) {
-                    cold().stashedAsks =
-                            new StashedAsks(ensureStash(), environment().clock().nanoTime() + graceNanos, refusal);
-                }
-            });
-        }
-    }
-
-    @Override
-    public void stopSuperseded() {
-        runInTurn(() -> UnfinishedWork.beforeStop(this, "has been superseded by another instance"));
-        requestStop();
-    }
-
-    @Override
     public void stopSelf() {
         checkOwnThread("stop");
-        if (hasCold() && reversibleTurn() != null) {
-            turn().stopAtEnd();
+        if (isReversible()) {
+            actions().stopAtEnd();
         } else if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {
             requestStop();
         } else {
@@ -606,221 +530,32 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
-    public boolean hasMoved() {
-        var fields = coldIfAny();
-        return fields != null && fields.hasMoved;
-    }
-
-    @Override
     public void retire(ForwardingAddress forwarding) {
         tellSystem(new SystemMessage.Retire(forwarding));
         STOP_REQUESTED.setRelease(this, true);
     }
-
-    // ---- requests from the system and its host: any thread
 
     @Override
     public Cell cell() {
         return this;
     }
 
-    /** Returns this actor's ref, after checking that the spec is for the same actor class. */
-    @SuppressWarnings("unchecked") // guaranteed by the check
-    public <R extends ActorRef> R refFor(ActorSpec<R> spec) {
-        SpawnRules.checkClass(this, spec);
-        return (R) ref();
-    }
-
-    @Override
-    public boolean adopt(ActorSpec<?> spec) {
-        return Dormancy.adopt(this, spec);
-    }
-
-    /** Handles a repeated spawn; see {@link Passivation#updateSpec}. */
-    public void updateSpec(ActorSpec<?> spec) {
-        Passivation.updateSpec(this, spec);
-    }
-
-    /** Records that another actor stores a ref to this one. */
-    public void markReferenced() {
-        Passivation.markReferenced(this);
-    }
-
-    /** Stops this cell. Its messages and refs lead to the successor, if that has the same actor class. */
-    public void replaceWith(Cell successor) {
-        Dormancy.replace(this, successor);
-    }
-
-    /** Adds a placeholder for a descendant that is not running. {@code done} receives whether its parent exists. */
-    public void addPlaceholder(List<String> names, ActorType<?, ?> type, Consumer<Boolean> done) {
-        Dormancy.addPlaceholder(this, names, type, done);
-    }
-
-    public void visitChildren(Consumer<Cell> visitor) {
-        Children.list(this).forEach(visitor);
-    }
-
-    /** Like {@link #runInTurn}, for a task that uses the state. */
+    /** Like {@link #runBetweenMessages}, for a task that uses the state. */
     void runWithLease(Runnable task) {
-        runInTurn(() -> LeaseGate.run(gate(), true, task));
+        runBetweenMessages(() -> {
+            if (durability() == null) {
+                task.run();
+            } else {
+                durable().input().runWithLease(task);
+            }
+        });
     }
 
-    /** Runs an action in the actor's turn, if it has deliveries or reminders. */
-    public void withEffects(Consumer<ActorEffects> action) {
-        if (persistence() != null) {
-            runInTurn(() ->
-                    CellEffects.ifPresent(this, effects -> LeaseGate.run(gate(), false, () -> action.accept(effects))));
-        }
-    }
-
-    @Override
-    public void passivateAfter(Duration idle, ForwardingAddress forwarding) {
-        long idleNanos = Timers.nanos(idle);
-        runInTurn(() -> Passivation.enable(this, idleNanos, forwarding).startTimer());
-    }
-
-    @Override
-    public boolean owesRemoteReply() {
-        var cold = coldIfAny();
-        var owed = cold == null ? null : cold.owedReplies;
-        return owed != null && owed.hasRemoteCaller();
-    }
-
-    @Override
-    public void findUnfinishedWork(Consumer<Boolean> result) {
-        UnfinishedWork.findBeforeMove(this, result);
-    }
-
-    @Override
-    public void reconcile(StateMergeRequest versions) {
-        enqueue(versions);
-    }
-
-    @Override
-    public void enqueueBarrier(Barrier barrier) {
-        enqueue(barrier);
-    }
-
-    @Override
-    public void checkReminders(List<String> names) {
-        CellEffects.wakeDescendant(this, names);
-    }
-
-    @Override
-    public void addWatcher(Watcher watcher) {
-        tellSystem(new SystemMessage.Watch(watcher));
-    }
-
-    @Override
-    public void removeWatcher(Watcher watcher) {
-        tellSystem(new SystemMessage.Unwatch(watcher));
-    }
-
-    @Override
-    public void watchedStopped(Watchable watched) {
-        tellSystem(new SystemMessage.WatchedStopped(watched));
-    }
-
-    // ---- callbacks from the turn and from Persistence
-
-    @Override
-    public Ending invoke(Input input) {
-        return HandlerInvoker.invoke(this, turn(), input);
-    }
+    // ---- as the receiver of a message
 
     @Override
     public void reportRefusal(Throwable cause) {
         Replier.reportRefusal(this, cause);
-    }
-
-    @Override
-    public void forgetAnswer() {
-        marks &= (byte) ~Marks.ANSWERED;
-    }
-
-    @Override
-    public void restoreBehaviors(List<Restored<?>> stack) {
-        behaviorStack = null;
-        stack.forEach(each -> behaviorStack = BehaviorStack.push(each.behavior(), each.handlers(), behaviorStack));
-    }
-
-    @Override
-    public boolean hasWorkToProtect() {
-        return Supervisor.hasFailingEffects(this) && UnfinishedWork.isDisturbedByRestart(this);
-    }
-
-    @Override
-    public boolean skipsRestart(String effectId) {
-        return Supervisor.skipsRestart(this, effectId);
-    }
-
-    @Override
-    public void failed(ActorFailure failure, boolean isRolledBack) {
-        HandlerInvoker.failed(this, failure, isRolledBack);
-    }
-
-    @Override
-    public void replaceInstance(Throwable cause) {
-        inHook(() -> Supervisor.of(this).replaceStaleInstance(cause));
-    }
-
-    @Override
-    public void reload(Throwable cause) {
-        inHook(() -> Lifecycle.reload(this, cause));
-    }
-
-    @Override
-    public boolean owesRepliesFromMemory() {
-        return UnfinishedWork.has(this, Work.OWED_REPLY) || UnfinishedWork.has(this, Work.UNSTORED_REPLY_TO);
-    }
-
-    @Override
-    public void failOwedReplies() {
-        UnfinishedWork.forEachOwedReply(this, StaleInstanceGuard::refuse, StoredReplyTo::markLostChange);
-    }
-
-    @Override
-    public EventBus events() {
-        return environment().eventBus();
-    }
-
-    @Override
-    public String storedPath() {
-        return environment().storedPath(path());
-    }
-
-    @Override
-    public void wakeAt(long wakeMillis, OpenJournal journal) {
-        CellEffects.scheduleWakeUp(this, wakeMillis, journal);
-    }
-
-    @Override
-    public byte @Nullable [] encodeSpec() {
-        return StoredSpecs.ownIfEncodable(this);
-    }
-
-    @Override
-    public TombstoneData beforeDeletion() {
-        return CellEffects.beforeDeletion(this);
-    }
-
-    @Override
-    public boolean existsOnlyByState() {
-        var persistence = persistence();
-        // Where states diverge, a tombstone would compete with the state that another node has created.
-        boolean mayDiverge =
-                isClustered() && persistence != null && !persistence.ownership().isCoordinated();
-        return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
-    }
-
-    @Override
-    public boolean hasVaryingValues(InitialValues<Object> values) {
-        return values.vary(instance(), environment().effects().initializers());
-    }
-
-    @Override
-    public long retentionMillis() {
-        return type().requestRetention().toMillis();
     }
 
     @Override
@@ -838,69 +573,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public boolean isDurable() {
         return plan().durable();
-    }
-
-    @Override
-    public boolean rollsBackInPlace(Object recovered) {
-        return plan().durable()
-                && (recovered instanceof SagaActor<?>
-                        || Policy.of(type()).rollsBackEveryRefusal()
-                        || Supervisor.hasFailingEffects(this)
-                        || !type().standsFor().codecs().refusals().isEmpty());
-    }
-
-    @Override
-    public @Nullable StoredCopies storedCopies() {
-        return environment().storedCopies();
-    }
-
-    @Override
-    public void audit(StateTracker<Object> state, Object instance) {
-        state.audit(environment().stateAudits(), instance, behaviors());
-    }
-
-    @Override
-    public void uses(MarkedFeature feature) {
-        environment().host().uses(feature);
-    }
-
-    @Override
-    public boolean hasLegacyPeers() {
-        var persistence = persistence();
-        return environment().host().hasLegacyPeers()
-                || persistence != null && persistence.recovery().hasOtherProcesses();
-    }
-
-    @Override
-    public void beforeTombstone() {
-        cold().leavesTombstone = true;
-        environment().host().leavesTombstone(this);
-    }
-
-    @Override
-    public String messageName() {
-        var message = isMarked(Marks.IN_HOOK) ? null : current();
-        return message == null ? "" : message.getClass().getSimpleName();
-    }
-
-    @Override
-    public long wallMillis() {
-        return environment().clock().wallMillis();
-    }
-
-    @Override
-    public void settleSoon() {
-        // A snapshot that a passivated actor has abandoned still reports back, and must not reactivate it.
-        if (!is(CellState.PASSIVATED)) {
-            tellSystem(SystemMessage.Settled.INSTANCE);
-        }
-    }
-
-    @Override
-    public void writeRejected(@Nullable JournalException cause) {
-        if (cause != null) {
-            Supervisor.writeFailed(this, cause);
-        }
     }
 
     /** A cell also equals a {@link PathTarget} for its path. */

@@ -7,8 +7,12 @@ import dev.casty.Cancellable;
 import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
+import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.durability.ActionTarget;
+import dev.casty.runtime.actor.durability.DurableContext;
+import dev.casty.runtime.actor.durability.TurnActions;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.CallResult;
@@ -21,12 +25,7 @@ import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.SpawnRules;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.Unstashing;
-import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
@@ -58,6 +57,34 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default Target target() {
         return cell().environment().targetOf(cell());
+    }
+
+    // ---- actions that a rollback undoes
+
+    /** Whether the current handler or hook may be rolled back. If not, its actions take effect at once. */
+    default boolean isReversible() {
+        var durable = cell().hasCold() ? cell().durability() : null;
+        return durable != null && durable.output().isReversible() && cell().isAlive();
+    }
+
+    /** The actor must have a journal. */
+    default TurnActions actions() {
+        return cell().durable().output().actions();
+    }
+
+    /** Performs an action that ends earlier work, once the running turn can no longer be rolled back. */
+    default void atEnd(ActionTarget target, Runnable action) {
+        if (isReversible()) {
+            actions().atEnd(target, action);
+        } else {
+            action.run();
+        }
+    }
+
+    default void onRollback(ActionTarget target, Runnable undo) {
+        if (isReversible()) {
+            actions().onRollback(target, undo);
+        }
     }
 
     // ---- children and death watch
@@ -156,8 +183,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     private void switchTo(@Nullable BehaviorStack next) {
         var cell = cell();
         var before = cell.behaviorStack();
-        if (cell.hasCold() && cell.reversibleTurn() != null && next != before) {
-            cell.turn().onBehaviorChange(() -> cell.behaviorStack(before));
+        if (isReversible() && next != before) {
+            actions().onBehaviorChange(() -> cell.behaviorStack(before));
         }
         cell.behaviorStack(next);
     }
@@ -182,7 +209,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     private void deferUnstashing(boolean isForAll) {
         var stash = cell().stashIfAny();
         if (stash != null) {
-            cell().atEnd(Turn.Target.OTHER, Unstashing.order(stash, isForAll));
+            cell().atEnd(ActionTarget.OTHER, new Stash.Unstash(stash, isForAll));
         }
     }
 
@@ -236,17 +263,18 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cold.continuations++;
         continuation.activation = cold;
         continuation.outdatedInstances = cold.outdatedInstances;
-        var persistence = cold.persistence;
-        if (persistence != null) {
-            continuation.creator = persistence.staleInstanceGuard().running(cell.instance());
+        var durable = cold.durability;
+        if (durable != null) {
+            continuation.runner = durable.input().callbackRunner();
             // No rollback takes back an ask that a blocking one has sent, but a retry would register its callbacks
             // again.
-            if (Policy.isStrict(cell.type()) && cell.input().way().isRetried()) {
-                cell.onRollback(Turn.Target.OTHER, continuation::cancel);
+            if (Policy.of(cell.type()).cancelsCallbacksOfRetries()
+                    && cell.input().way().isRetried()) {
+                cell.onRollback(ActionTarget.OTHER, continuation::cancel);
             } else if (!FutureAsk.isSourceOf(stage)
                     || FutureAsk.isHeldFor(stage)
-                    || !persistence.effects().hasReleasedEarly()) {
-                cell.onRollback(Turn.Target.OTHER, continuation.cancellation(stage));
+                    || !durable.output().hasReleasedEarly()) {
+                cell.onRollback(ActionTarget.OTHER, continuation.cancellation(stage));
             }
         }
     }
@@ -279,7 +307,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         }
         UnfinishedWork.started(cell, LossLog.Source.TIMER, message);
         var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
-        if (cold.turn == null) {
+        if (cold.durability == null) {
             return timer;
         }
         cell.onRollback(targetOf(timer), timer::cancel);
@@ -292,11 +320,11 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         };
     }
 
-    private Turn.Target targetOf(Timer timer) {
+    private ActionTarget targetOf(Timer timer) {
         if (timer.message().getClass().isInstance(cell().current())) {
-            return Turn.Target.OWN_TIMER;
+            return ActionTarget.OWN_TIMER;
         }
-        return timer.isPending() ? Turn.Target.HANDLE : Turn.Target.OTHER;
+        return timer.isPending() ? ActionTarget.HANDLE : ActionTarget.OTHER;
     }
 
     @Override
@@ -307,7 +335,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             throw new IllegalArgumentException("the receive timeout must be positive, but was " + timeout);
         }
         Objects.requireNonNull(message, "message");
-        cell.atEnd(Turn.Target.OTHER, () -> {
+        cell.atEnd(ActionTarget.OTHER, () -> {
             Lifecycle.cancelReceiveTimeout(cell.cold());
             cell.cold().receiveTimeout = ReceiveTimeout.start(cell, message, Timers.nanos(timeout));
         });
@@ -317,7 +345,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default void cancelReceiveTimeout() {
         cell().checkOwnThread("cancelReceiveTimeout");
-        cell().atEnd(Turn.Target.OTHER, () -> Lifecycle.cancelReceiveTimeout(cell().coldIfAny()));
+        cell().atEnd(ActionTarget.OTHER, () -> Lifecycle.cancelReceiveTimeout(cell().coldIfAny()));
     }
 
     // ---- durable state, deliveries and reminders
@@ -330,8 +358,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         if (!cell.type().durable()) {
             throw new IllegalStateException(cell.path() + " is not durable, so it has no storage to erase");
         }
-        if (cell.persistence() != null) {
-            CellEffects.of(cell).eraseAtEnd();
+        if (cell.durability() != null) {
+            cell.durable().context().erase();
         }
     }
 
@@ -339,11 +367,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void deleteState() {
         var cell = cell();
         cell.checkOwnThread("deleteState");
-        if (cell.persistence() != null) {
-            if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
-                CellEffects.interpreter(cell, saga).beforeDeletion();
-            }
-            cell.turn().deleteAtEnd();
+        if (cell.durability() != null) {
+            cell.durable().context().deleteState();
         } else if (cell.type().durable()) {
             cell.requestStop(); // spawned with durable(false), so stopping discards the state
         } else {
@@ -356,8 +381,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default long fencingToken() {
         var cell = cell();
         cell.checkOwnThread("fencingToken");
-        var persistence = cell.persistence();
-        long token = persistence == null ? 0 : persistence.ownership().fencingToken();
+        long token = cell.durability() == null ? 0 : cell.durable().context().fencingToken();
         if (token == 0) {
             throw new IllegalStateException(cell.path()
                     + " has no fencing token, because its owner is not chosen by consensus: annotate "
@@ -384,28 +408,64 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
 
     @SuppressWarnings("unchecked") // the new ref has the same actor type as the receiver
     private <C extends ActorRef> C deliveringRef(C receiver, DeliveryTerms.Kind kind) {
-        return (C) CellEffects.deliveringRef(cell(), Objects.requireNonNull(receiver, "receiver"), kind);
+        Objects.requireNonNull(receiver, "receiver");
+        return (C) requireDurable("deliverTo", "its deliveries", "send the message without deliverTo")
+                .deliveringRef(receiver, kind);
+    }
+
+    private DurableContext requireDurable(String method, String feature, String alternative) {
+        var cell = cell();
+        cell.checkAlive(method);
+        if (!cell.hasDurableState()) {
+            throw new IllegalStateException(cell.path()
+                    + (cell.type().durable()
+                            ? " was spawned with durable(false), so it can't persist " + feature
+                                    + ": remove that option"
+                            : " is not durable, so it can't persist " + feature + ": annotate "
+                                    + cell.type().name() + " with @Durable")
+                    + ", or " + alternative + " if losing it is acceptable");
+        }
+        return cell.durable().context();
+    }
+
+    private DurableContext calls() {
+        return requireDurable("call", "its calls", "use askAsync with ctx.pipeToSelf");
+    }
+
+    private DurableContext reminders(String method) {
+        return requireDurable(method, "its reminders", "schedule the message with ctx.schedule(...)");
+    }
+
+    private DurableContext emitter(String method) {
+        return requireDurable(method, "its events", "send them as messages");
     }
 
     @Override
     default void call(ActorRef receiver, Object message, Duration timeout) {
-        CellEffects.call(cell(), receiver, message, Objects.requireNonNull(timeout, "timeout"));
+        Objects.requireNonNull(timeout, "timeout");
+        calls().call(receiver, message, timeout);
     }
 
     @Override
     default void call(ActorRef receiver, Object message) {
-        CellEffects.call(cell(), receiver, message, null);
+        calls().call(receiver, message, null);
     }
 
     @Override
     default boolean owesReply(StoredReplyTo request) {
-        var parts = cell().isHolding() && cell().isAlive() ? cell().partsIfAny() : null;
-        return parts != null && parts.hasRequests() && parts.requests().pending(request) != null;
+        return cell().isHolding()
+                && cell().isAlive()
+                && cell().durable().context().owesReply(request);
     }
 
     @Override
     default void answerRequest(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
-        CellEffects.answerRequest(cell(), request, reply, failure);
+        var cell = cell();
+        if (!cell.isHolding() || !cell.isAlive()) {
+            throw new IllegalStateException("a stored ReplyTo of a once request or a call must be used in a handler of"
+                    + " the durable actor that received it, but was used by " + cell.path());
+        }
+        cell.durable().context().answerRequest(request, reply, failure);
     }
 
     @Override
@@ -429,57 +489,53 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
 
     @Override
     default void remind(String name, Instant first, Duration interval, Object message) {
-        CellEffects.reminders(cell(), "remind").set(name, first, interval, Objects.requireNonNull(message, "message"));
+        reminders("remind").remind(name, first, interval, message);
     }
 
     @Override
     default void remind(String name, Duration delay, Duration interval, Object message) {
-        CellEffects.reminders(cell(), "remind").set(name, delay, interval, Objects.requireNonNull(message, "message"));
+        reminders("remind").remind(name, delay, interval, message);
     }
 
     @Override
     default boolean cancelReminder(String name) {
         Objects.requireNonNull(name, "name");
-        return CellEffects.reminders(cell(), "cancelReminder").cancel(name);
+        return reminders("cancelReminder").cancelReminder(name);
     }
 
     @Override
     default boolean hasReminder(String name) {
         Objects.requireNonNull(name, "name");
-        return CellEffects.reminders(cell(), "hasReminder").isSet(name);
+        return reminders("hasReminder").hasReminder(name);
     }
 
     @Override
     default Optional<Instant> reminderTime() {
         cell().currentMessage("reminderTime");
-        return ActorEffects.scheduledTime(cell().element());
+        return cell().hasDurableState() ? cell().durable().context().reminderTime() : Optional.empty();
     }
 
     @Override
     default long skipMissedTicks() {
         cell().currentMessage("skipMissedTicks");
-        return ActorEffects.skipMissedTicks(cell().element());
+        return cell().hasDurableState() ? cell().durable().context().skipMissedTicks() : 0;
     }
 
     @Override
     default void emit(Object event) {
-        cell().checkAlive("emit");
-        CellEffects.emitter(cell()).emit(event);
+        emitter("emit").emit(event);
     }
 
     @Override
     default EventPosition eventPosition() {
-        cell().checkAlive("position");
-        return CellEffects.emitter(cell()).position();
+        return emitter("position").eventPosition();
     }
 
     @Override
     default int openCalls() {
         var cell = cell();
         cell.checkOwnThread("openCalls");
-        var parts = cell.partsIfAny();
-        boolean isHandlingResult = !cell.isMarked(Marks.IN_HOOK) && cell.current() instanceof CallResult;
-        return parts == null || !parts.hasCalls() ? 0 : parts.calls().countOwn() - (isHandlingResult ? 1 : 0);
+        return cell.hasDurableState() ? cell.durable().context().openCalls() : 0;
     }
 
     @Override
@@ -493,7 +549,6 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default <R extends @Nullable Object> SagaRun<R> sagaRun(
             SagaActor<R> saga, GeneratedContext<?> context, SagaRun.Refusals refusals) {
-        return new SagaInterpreter<>(
-                saga, context, cell(), refusals, CellEffects.of(cell()).saga());
+        return cell().durable().context().sagaRun(saga, context, refusals);
     }
 }

@@ -5,13 +5,12 @@ import dev.casty.inspect.ActorReport.Timer;
 import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.StateField;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.inspection.StateDisplay;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of one actor that the inspector can only read during the actor's turn. The static methods also provide
+ * The details of one actor that the inspector can only read on the actor's thread. The static methods also provide
  * the details that any thread may read.
  *
  * @param behaviors the names of its behaviors, from the bottom of the stack to the top
@@ -21,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record CellInspection(
         List<String> behaviors, int stashed, List<Timer> timers, List<StateField> state, String stateNote) {
-    /** The result for an actor that did not get a turn in time. */
+    /** The result for an actor that did not answer in time. */
     public static final CellInspection NONE = new CellInspection(List.of(), 0, List.of(), List.of(), "");
 
-    /** Inspects an actor in its next turn, unless the future is already complete by then. */
+    /** Inspects an actor between two messages, unless the future is already complete by then. */
     public static void request(Cell actor, CompletableFuture<CellInspection> result) {
-        actor.runInTurn(() -> {
+        actor.runBetweenMessages(() -> {
             if (!result.isDone()) {
                 result.complete(of(actor));
             }
@@ -45,7 +44,6 @@ public record CellInspection(
     private static CellInspection read(Cell actor) {
         var cold = actor.coldIfAny();
         var instance = actor.instanceIfAny();
-        var type = actor.type().state();
 
         var timers = cold == null ? null : cold.timers;
         var stash = cold == null ? null : cold.stash;
@@ -53,10 +51,7 @@ public record CellInspection(
                 actor.behaviors().stream().map(Descriptions::name).toList(),
                 stash == null ? 0 : stash.size(),
                 timers == null ? List.of() : timers.report(),
-                type == null || instance == null
-                        ? List.of()
-                        : StateDisplay.withEvents(
-                                StateDisplay.of(type, instance, actor.type().sensitive()), actor.partsIfAny()),
+                CellRepairs.fieldsOf(actor),
                 stateNoteOf(actor, instance));
     }
 

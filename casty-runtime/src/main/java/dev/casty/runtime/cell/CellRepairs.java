@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.StateField;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -9,6 +10,7 @@ import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.erasure.Erasure;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
+import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.durable.parts.PendingErasure;
 import java.util.List;
 import java.util.Optional;
@@ -33,35 +35,64 @@ public final class CellRepairs {
         return !cell.is(CellState.PASSIVATED) && !cell.isStopped();
     }
 
-    /** Estimates whether an actor has pending or failing effects, without giving it a turn. */
+    /** Estimates whether an actor has pending or failing effects, without running it. */
     public static boolean hasUnfinishedEffects(Cell cell) {
-        var cold = cell.coldIfAny();
-        var effects = cold == null ? null : cold.effects;
+        var effects = effectsIfAny(cell);
         return effects != null && effects.hasUnfinished();
+    }
+
+    private static @Nullable ActorEffects effectsIfAny(Cell cell) {
+        var durable = DurableActor.ifAny(cell);
+        return durable == null ? null : durable.effectsIfAny();
+    }
+
+    /** Runs an action between two messages, if the actor has deliveries or reminders. */
+    public static void withEffects(Cell cell, Consumer<ActorEffects> action) {
+        if (cell.durability() == null) {
+            return;
+        }
+        cell.runBetweenMessages(() -> {
+            var effects = effectsIfAny(cell);
+            if (effects != null) {
+                LeaseGate.run(DurableActor.of(cell).gate(), false, () -> action.accept(effects));
+            }
+        });
+    }
+
+    /** Returns the fields of a {@code @Durable} class for display. Must be called on the actor's thread. */
+    static List<StateField> fieldsOf(Cell cell) {
+        var type = cell.type().state();
+        var instance = cell.instanceIfAny();
+        var durable = DurableActor.ifAny(cell);
+        return type == null || instance == null
+                ? List.of()
+                : StateDisplay.withEvents(
+                        StateDisplay.of(type, instance, cell.type().sensitive()),
+                        durable == null ? null : durable.partsIfAny());
     }
 
     /** Lists an actor's effects. The result is empty if the actor doesn't have its state in memory. */
     public static CompletableFuture<Optional<List<EffectReport>>> list(Cell cell, EffectListing listing) {
-        return inTurn(cell::runInTurn, result -> {
-            var persistence = cell.persistence() == null
-                            || cell.turn().persistence().recovery().isInDoubt()
+        return betweenMessages(cell::runBetweenMessages, result -> {
+            var persistence = cell.durability() == null
+                            || DurableActor.of(cell).persistence().recovery().isInDoubt()
                     ? null
                     : loaded(cell);
             var parts = persistence == null ? null : persistence.state().partsIfAny();
             result.complete(Optional.ofNullable(persistence)
                     .map(state -> parts != null && parts.hasEffects()
-                            ? CellEffects.of(cell).list(listing)
+                            ? DurableActor.of(cell).effects().list(listing)
                             : List.of()));
         });
     }
 
     public static CompletableFuture<ActorRepair.Outcome> repair(Cell cell, ActorRepair repair) {
-        return inTurn(cell::runWithLease, result -> {
+        return betweenMessages(cell::runWithLease, result -> {
             var persistence = loaded(cell);
             if (persistence == null) {
                 result.complete(ActorRepair.Outcome.unfinished("it is stopping, or has not recovered its state"));
             } else {
-                CellEffects.of(cell).repair(repair, result::complete);
+                DurableActor.of(cell).effects().repair(repair, result::complete);
             }
         });
     }
@@ -71,7 +102,7 @@ public final class CellRepairs {
      * the reason for its failure.
      */
     public static CompletableFuture<String> rewrite(Cell cell, boolean erases) {
-        return inTurn(afterBookkeeping(cell), result -> {
+        return betweenMessages(afterBookkeeping(cell), result -> {
             var persistence = loaded(cell);
             if (persistence == null
                     || !cell.isRunning()
@@ -82,7 +113,7 @@ public final class CellRepairs {
             if (erases) {
                 reportSensitiveFields(cell, persistence);
             }
-            var effects = CellEffects.of(cell);
+            var effects = DurableActor.of(cell).effects();
             var erasure = erases ? effects.eraseAtEnd() : null;
             var committed = commit(effects);
             var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
@@ -92,13 +123,13 @@ public final class CellRepairs {
 
     /** Erases a relay's messages for one receiver. The result is as for {@link #rewrite}. */
     public static CompletableFuture<String> eraseRelayed(Cell cell, String receiver) {
-        return inTurn(cell::runWithLease, result -> {
+        return betweenMessages(cell::runWithLease, result -> {
             var persistence = loaded(cell);
             if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
                 result.complete(NOT_RUNNING);
                 return;
             }
-            var effects = CellEffects.of(cell);
+            var effects = DurableActor.of(cell).effects();
             var outcome = effects.eraseRelayed(receiver) ? Erasure.PENDING_IN_OUTBOX : "";
             var unused = commit(effects).thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
@@ -141,7 +172,8 @@ public final class CellRepairs {
     }
 
     private static @Nullable Persistence loaded(Cell cell) {
-        var persistence = cell.persistence();
+        var persistence =
+                cell.durability() == null ? null : DurableActor.of(cell).persistence();
         boolean isEnding = cell.isTerminating() || cell.isStopping() || cell.is(CellState.PASSIVATING);
         return persistence != null
                         && !isEnding
@@ -153,14 +185,14 @@ public final class CellRepairs {
 
     /** Begins a restart. The result is the reason for a refusal, or an empty string. */
     public static CompletableFuture<String> restart(Cell cell) {
-        return inTurn(
+        return betweenMessages(
                 cell::runWithLease,
                 result -> result.complete(Supervisor.of(cell).restartNow() ? "" : "it has no running instance"));
     }
 
     /** Begins a passivation. The result is the reason for a refusal, or an empty string. */
     public static CompletableFuture<String> passivate(Cell cell) {
-        return inTurn(afterBookkeeping(cell), result -> {
+        return betweenMessages(afterBookkeeping(cell), result -> {
             if (cell.cold().passivation == null) {
                 result.complete("it is neither keyed nor spawned with passivateAfter");
                 return;
@@ -176,7 +208,7 @@ public final class CellRepairs {
     /** Runs tasks that would otherwise report deferred bookkeeping as unfinished effects. */
     private static Executor afterBookkeeping(Cell cell) {
         return task -> cell.runWithLease(() -> {
-            var effects = cell.cold().effects;
+            var effects = effectsIfAny(cell);
             if (effects == null || !effects.closeDeferred(() -> cell.runWithLease(task))) {
                 task.run();
             }
@@ -184,9 +216,9 @@ public final class CellRepairs {
     }
 
     /** Skips the task if the caller has given up by then. */
-    private static <T> CompletableFuture<T> inTurn(Executor turns, Consumer<CompletableFuture<T>> task) {
+    private static <T> CompletableFuture<T> betweenMessages(Executor actor, Consumer<CompletableFuture<T>> task) {
         var result = new CompletableFuture<T>();
-        turns.execute(() -> {
+        actor.execute(() -> {
             try {
                 if (!result.isDone()) {
                     task.accept(result);

@@ -2,9 +2,9 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
+import dev.casty.runtime.actor.durability.ActionTarget;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
-import dev.casty.runtime.durable.Turn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -95,11 +95,9 @@ final class Children {
      */
     void start(Cell child, @Nullable Cell predecessor) {
         add(child);
-        var turn = parent.reversibleTurn();
-        if (turn != null) {
-            turn.onRollback(Turn.Target.HANDLE, child::requestStop);
-        }
-        boolean awaitsCommit = turn != null && turn.undoesEveryAction();
+        parent.onRollback(ActionTarget.HANDLE, child::requestStop);
+        boolean awaitsCommit =
+                parent.isReversible() && parent.durable().output().undoesEveryAction();
         if (!awaitsCommit || !parent.input().way().isRetried()) {
             markStart(child);
         }
@@ -125,21 +123,21 @@ final class Children {
         }
         // The handler may wait for the child, and only the start hook could bring its predecessor back.
         if (stopIfLeaving(predecessor) && parent.type().hasStartHook()) {
-            parent.turn().cantUndo();
+            parent.actions().cantUndo();
         }
         child.startAfter(predecessor);
     }
 
     /** Stops a child once the running turn can no longer be rolled back. */
     void stop(Cell child) {
-        if (parent.reversibleTurn() == null) {
+        if (!parent.isReversible()) {
             child.requestStop();
             return;
         }
         leaving = leaving.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>(1)) : leaving;
         leaving.add(child);
-        parent.onRollback(Turn.Target.HANDLE, () -> leaving.remove(child));
-        parent.atEnd(Turn.Target.HANDLE, () -> stopIfLeaving(child));
+        parent.onRollback(ActionTarget.HANDLE, () -> leaving.remove(child));
+        parent.atEnd(ActionTarget.HANDLE, () -> stopIfLeaving(child));
     }
 
     private boolean stopIfLeaving(Cell child) {
@@ -171,7 +169,7 @@ final class Children {
                 byName.replace(child.name(), child, predecessor);
             }
             child.cold().isDiscarded = true;
-            child.cold().persistence = null;
+            child.cold().durability = null;
             child.start();
         }
 
@@ -258,8 +256,19 @@ final class Children {
             found.accept(null);
         } else {
             // An actor that has just started may be about to spawn the child.
-            ancestor.runInTurn(() -> find(ancestor, names, found));
+            ancestor.runBetweenMessages(() -> find(ancestor, names, found));
         }
+    }
+
+    /** Implements {@link HostedActor#checkReminders}. Thread-safe. */
+    static void wake(Cell ancestor, List<String> names) {
+        find(ancestor, names, found -> {
+            if (found != null) {
+                found.tellSystem(SystemMessage.Remind.INSTANCE);
+            } else {
+                ancestor.environment().wakeMissing(ancestor, names);
+            }
+        });
     }
 
     /** Visits the children. If a concurrent removal cuts the list, the rest is visited from the other end. */

@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.TransientReceiver;
 import dev.casty.runtime.actor.behavior.Stash;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
@@ -10,9 +11,6 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.spawn.Reactivation;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.effects.ActorEffects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,17 +32,9 @@ final class ColdFields {
 
     @Nullable
     Stash stash;
-    /** Null unless the actor is durable. Unchanged until the actor stops or is passivated. */
+    /** Null unless the actor has a journal. Unchanged until it stops or is passivated. */
     @Nullable
-    Persistence persistence;
-
-    /** Set together with {@link #persistence}. */
-    @Nullable
-    Turn turn;
-
-    /** Set together with {@link #persistence}, if instances may take turns at the journal. */
-    @Nullable
-    LeaseGate gate;
+    Durability durability;
 
     /** How often this activation has restarted because another process had changed its state. */
     int outdatedInstances;
@@ -78,9 +68,7 @@ final class ColdFields {
     Timers timers;
     /** Unless the cell {@link NamedCell#isReplaceable}, only asks from other nodes are tracked. */
     volatile @Nullable OwedReplies owedReplies;
-    /** The deliveries and reminders of a durable actor's current activation. */
-    @Nullable
-    ActorEffects effects;
+
     /** Created when a non-durable actor receives its first delivery. */
     @Nullable
     TransientReceiver transientReceiver;
@@ -105,9 +93,6 @@ final class ColdFields {
     @Nullable
     OriginMark startMark;
 
-    /** Whether the actor's stop is complete except for the acknowledgments of its last entries. */
-    boolean stopAwaitsJournal;
-
     /** Whether the passivation in progress is the stop of a keyed actor. */
     boolean isKeyedStop;
 
@@ -125,7 +110,7 @@ final class ColdFields {
         retained.passivation = passivation;
         retained.reactivation = reactivation;
         retained.isStartDelayed =
-                isKeyedStop && persistence != null && persistence.recovery().hasFailedWrite();
+                isKeyedStop && durability != null && durability.lifecycle().hasFailedWrite();
         return retained;
     }
 }

@@ -7,10 +7,10 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Completions;
-import dev.casty.runtime.durable.ActorInstance;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the stage's result type
  */
 final class Continuation<R, T extends @Nullable Object> extends Envelope implements FutureAsk.InlineListener {
-    /** The instance whose fields the callbacks may have captured, or null if the actor is not durable. */
+    /** See {@link DurableInput#callbackRunner}. */
     @Nullable
-    ActorInstance creator;
+    Executor runner;
 
     /** Identifies the activation that has registered the callbacks, or is null if they are not tracked. */
     @Nullable
@@ -71,8 +71,16 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         return observed;
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // the actor's own ref, and a T that may be null
     void run(ActorRef self) {
+        if (runner == null) {
+            call(self);
+        } else {
+            runner.execute(() -> call(self));
+        }
+    }
+
+    @SuppressWarnings({"unchecked", "NullAway"}) // the actor's own ref, and a T that may be null
+    private void call(ActorRef self) {
         if (hasFailed) {
             failed.accept((R) self, (Throwable) outcome);
         } else {

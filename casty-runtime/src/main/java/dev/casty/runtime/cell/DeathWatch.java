@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
+import dev.casty.runtime.actor.durability.ActionTarget;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedPath;
@@ -9,7 +10,6 @@ import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.durable.Turn;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import java.util.HashMap;
@@ -95,7 +95,7 @@ final class DeathWatch {
             if (watch != null && watch.watched.containsKey(other)) {
                 change(cell, other, ENDING);
             }
-            cell.atEnd(Turn.Target.OTHER, () -> {
+            cell.atEnd(ActionTarget.OTHER, () -> {
                 if (watch != null && watch.watched.get(other) == ENDING) {
                     forget(cell, other);
                 }
@@ -106,7 +106,7 @@ final class DeathWatch {
 
     private static void change(Cell cell, Watchable other, Object message) {
         var previous = put(cell, other, message);
-        cell.onRollback(Turn.Target.OTHER, () -> {
+        cell.onRollback(ActionTarget.OTHER, () -> {
             if (previous == null) {
                 forget(cell, other);
             } else if (cell.isAlive()) {

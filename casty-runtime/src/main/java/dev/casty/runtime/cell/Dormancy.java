@@ -3,7 +3,8 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
@@ -15,16 +16,15 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.actor.work.Departure;
 import dev.casty.runtime.cell.spawn.Reactivation;
-import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.stream.EventRequest;
-import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,18 @@ final class Dormancy {
     private Dormancy() {}
 
     static void start(Cell cell) {
-        CellEffects.start(cell);
+        cell.ifDurable(DurableLifecycle::startEffects);
         checkLater(cell, LINGER_NANOS);
+    }
+
+    /**
+     * Returns whether a starting cell stays without an instance.
+     *
+     * @param state reads the state; null if the actor has no journal
+     */
+    static boolean staysDormant(Cell cell, @Nullable Supplier<Reactivation.Found> state) {
+        var reactivation = cell.cold().reactivation;
+        return reactivation != null && reactivation.staysDormant(state);
     }
 
     /** Lets the stored state decide whether the next start creates an instance, unless the application has spawned the actor. */
@@ -67,6 +77,7 @@ final class Dormancy {
 
     /** Handles an element of the mailbox. Duplicates and requests to close a sequence need no instance. */
     static void handle(Cell cell, Object element) {
+        var durable = cell.durability();
         switch (element) {
             case Ask ask
             when isQueryHold(cell, ask) -> {
@@ -75,18 +86,15 @@ final class Dormancy {
             }
             case Object any when reactivationOf(cell).isPostponed() -> reviveFor(cell, element);
             case DeliveredMessage delivered -> {
-                var persistence = cell.persistence();
-                if (persistence == null
-                        || cell.isKeyed() && !persistence.isStored() && isWithdrawal(delivered)
-                        || CellEffects.of(cell).receive(delivered) != null) {
+                if (durable == null || durable.input().needsInstance(delivered)) {
                     reviveFor(cell, delivered);
                 }
             }
             case Ask ask
-            when cell.persistence() != null
-                    && ask.tag() != null
-                    && CellEffects.of(cell).receiveRequest(ask) == null -> {}
-            case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(cell, ask);
+            when durable != null && ask.tag() != null && durable.input().receiveRequest(ask) == null -> {}
+            case Ask ask
+            when ask.message() instanceof RuntimeRequest request && !request.needsInstance() ->
+                HandlerInvoker.answer(cell, ask);
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
             case StateMergeRequest versions -> cell.reject(versions);
@@ -102,7 +110,7 @@ final class Dormancy {
     }
 
     private static boolean isQueryHold(Cell cell, Ask ask) {
-        return ask.message() instanceof HoldRequest hold && hold.isForQuery() && !cell.isPlaceholder();
+        return ask.message() instanceof RuntimeRequest request && request.isForQuery() && !cell.isPlaceholder();
     }
 
     /** Returns a task that starts a dormant cell within a transaction's hold, or null if the cell has an instance. */
@@ -127,14 +135,6 @@ final class Dormancy {
         return Objects.requireNonNull(cell.cold().reactivation, "reactivation");
     }
 
-    /**
-     * The withdrawal of a call has to be stored, which a dormant cell can't do without a state. Its sender would retry
-     * forever, because a keyed actor is never reported as stopped.
-     */
-    private static boolean isWithdrawal(DeliveredMessage delivered) {
-        return RequestTag.WITHDRAWAL.equals(delivered.tag()) && !delivered.isClosing();
-    }
-
     /** Timers, notices and continuations belong to the previous incarnation. */
     private static boolean isMessage(Object element) {
         return !(element instanceof Envelope) || element instanceof PendingAsk || element instanceof ObservedMessage;
@@ -154,7 +154,7 @@ final class Dormancy {
     private static void checkLater(Cell cell, long nanos) {
         cell.environment().scheduler().schedule(nanos, () -> {
             if (cell.is(CellState.RUNNING)) {
-                cell.runInTurn(() -> stopIfDone(cell));
+                cell.runBetweenMessages(() -> stopIfDone(cell));
             }
         });
     }
@@ -174,17 +174,12 @@ final class Dormancy {
         if (UnfinishedWork.delays(cell, Departure.IDLE)) {
             return false;
         }
-        LeaseGate.beforeStop(cell);
-        var persistence = cell.persistence();
-        var parts = cell.partsIfAny();
-        CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
-        cell.beginRetirement();
-        if (persistence != null && parts != null && parts.isExpiredTombstone()) {
-            CellEffects.close(cell, false);
-            persistence.removeTombstone();
+        boolean leavesTombstone = cell.isDurableAnd(DurableLifecycle::retireDormant);
+        if (cell.durability() == null) {
+            cell.beginRetirement();
         }
         if (cell.isClustered()) {
-            cell.cold().passivated = persistence != null && persistence.isTombstone();
+            cell.cold().passivated = leavesTombstone;
             cell.enter(CellState.FAILED); // takes no more messages, which the host forwards
             cell.environment().host().release(cell);
         } else {
@@ -201,7 +196,7 @@ final class Dormancy {
             if (parent == null) {
                 done.accept(false);
             } else {
-                parent.runInTurn(() -> {
+                parent.runBetweenMessages(() -> {
                     addPlaceholder(parent, names.getLast(), type);
                     done.accept(true);
                 });

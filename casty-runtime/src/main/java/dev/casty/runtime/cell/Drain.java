@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.work.Departure;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -37,7 +38,7 @@ public final class Drain {
 
     private void visit(Cell actor) {
         pending.incrementAndGet();
-        actor.runInTurn(() -> {
+        actor.runBetweenMessages(() -> {
             Children.list(actor).forEach(this::visit);
             if (UnfinishedWork.delays(actor, Departure.SHUTDOWN)) {
                 hasFoundMessages = true;

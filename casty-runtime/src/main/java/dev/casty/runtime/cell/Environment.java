@@ -4,13 +4,17 @@ import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.PendingRequests;
+import dev.casty.runtime.actor.ask.Permits;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.runtime.actor.turn.Receiver;
+import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.SpawnRules;
+import dev.casty.runtime.durable.OnceAsks;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
-import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.durable.fields.StateAudits;
 import dev.casty.runtime.durable.transaction.Holds;
 import dev.casty.runtime.storage.readmodel.LogStore;
@@ -20,8 +24,10 @@ import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +125,25 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns the memory budget. Used by durable actors only. */
     MemoryBudget memoryBudget();
 
-    Limits limits();
+    Permits limits();
+
+    /** Returns the durable half for a new activation of a cell, or null if the actor needs no journal. */
+    @Nullable
+    Durability durabilityFor(Cell cell);
+
+    /**
+     * Remembers in memory a {@code once} request of a repeatable handler. Returns how many milliseconds ago an earlier attempt made it, or 0.
+     *
+     * @param receiver null for a transaction
+     */
+    default long ageOfRequest(Receiver sender, @Nullable String receiver, String id, Supplier<RequestOutcome> outcome) {
+        var key = List.of(
+                sender.path(),
+                OnceAsks.scopeOf(sender.input()),
+                Objects.requireNonNullElse(receiver, OnceAsks.TRANSACTION),
+                id);
+        return effects().requestAges().of(key, outcome, clock().wallMillis());
+    }
 
     /** Returns the holds that transactions have on this system's actors. */
     Holds holds();

@@ -6,11 +6,9 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
-import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.TransientReceiver;
-import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
@@ -26,22 +24,15 @@ import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.dispatch.Runner;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.transaction.HoldRequest;
-import dev.casty.runtime.durable.transaction.LookupRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Handlers;
-import dev.casty.spi.LimitSettings;
 import dev.casty.spi.Outcome;
-import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaRun;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the actor's handler for a mailbox element. A durable actor's handler runs in its {@link Turn}. For any other actor, this
+ * Calls the actor's handler for a mailbox element. A durable actor's handler runs through its {@link DurableInput}. For any other actor, this
  * class replies, or reports the failure to the {@link Supervisor}.
  *
  * <p>The path from the mailbox to a handler must gain no further calls, or the JIT compiler stops inlining it.
@@ -74,8 +65,8 @@ final class HandlerInvoker {
         if (cell.hasCold()) {
             var cold = cell.cold();
             recordActivity(cold);
-            if (cold.turn != null) {
-                return processInTurn(cell, cold.turn, ask);
+            if (cold.durability != null) {
+                return cold.durability.input().handle(ask);
             }
         }
         Throwable thrown = null;
@@ -91,21 +82,7 @@ final class HandlerInvoker {
         return thrown;
     }
 
-    private static @Nullable Throwable processInTurn(Cell cell, Turn turn, @Nullable Ask ask) {
-        // An ask with an origin belongs to a retried handler, which would lose an attempt.
-        boolean mayBeShed = !cell.cold().wasStashed && LoadShedder.mayReject(cell.type());
-        if (ask != null
-                && mayBeShed
-                && ask.origin() == null
-                && cell.environment().effects().shedder.sheds(ask)) {
-            return null;
-        }
-        var ending = turn.run(cell.input());
-        cell.takeMarks();
-        return ending instanceof Ending.Failed failed ? failed.cause() : null;
-    }
-
-    private static void recordActivity(ColdFields cold) {
+    static void recordActivity(ColdFields cold) {
         if (cold.receiveTimeout != null) {
             cold.receiveTimeout.recordActivity();
         }
@@ -139,42 +116,7 @@ final class HandlerInvoker {
         }
     }
 
-    /** Implements {@link TurnHost#invoke}. A transaction's messages don't come from the mailbox. */
-    static Ending invoke(Cell cell, Turn turn, Input input) {
-        if (turn.isInTransaction()) {
-            cell.takeMarks();
-            cell.cold().element = input;
-            var counters = cell.environment().listeners().counterTable(Runner.current());
-            if (counters != null) {
-                count(input, cell.type(), counters, null);
-            }
-            warnIfBypassed(cell, Objects.requireNonNull(cell.current(), "message"));
-        }
-        var message = Objects.requireNonNull(cell.current(), "message");
-        var handlers = cell.currentHandlers();
-        try {
-            int index = handlers.numberOf(message);
-            var outcome = index < 0
-                    ? invokeResult(cell, message)
-                    : handlers.handle(cell.receiver(), index, message, cell.context());
-            return endingOf(cell, outcome, handlers, message);
-        } catch (Throwable e) {
-            return isRefusal(cell, message, e) ? refusal(cell, e) : new Ending.Failed(e);
-        }
-    }
-
-    /** The result of a call goes to the actor itself, whatever its behavior. */
-    private static Outcome invokeResult(Cell cell, Object message) throws Throwable {
-        if (!(message instanceof CallResult result)) {
-            return Outcome.UNHANDLED;
-        } else if (cell.instance() instanceof SagaActor<?> saga) {
-            SagaRun.of(saga, cell.context()).answered(result.result());
-            return Outcome.ACKNOWLEDGED;
-        }
-        return result.passTo(cell.type(), cell.instance(), cell.context()) ? Outcome.ACKNOWLEDGED : Outcome.UNHANDLED;
-    }
-
-    private static Ending endingOf(Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message) {
+    static Ending endingOf(Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message) {
         if (cell.isMarked(Marks.STASHED)) {
             return new Ending.Stashed();
         } else if (!(outcome instanceof Outcome)) {
@@ -199,14 +141,14 @@ final class HandlerInvoker {
     }
 
     /** A stashed message will be handled again, and a result has no sender, so neither can be refused. */
-    private static boolean isRefusal(Cell cell, Object message, Throwable thrown) {
+    static boolean isRefusal(Cell cell, Object message, Throwable thrown) {
         return thrown instanceof RuntimeException
                 && cell.type().isRefusal(thrown)
                 && !cell.isMarked(Marks.STASHED)
                 && !(message instanceof CallResult);
     }
 
-    private static Ending refusal(Cell cell, Throwable thrown) {
+    static Ending refusal(Cell cell, Throwable thrown) {
         cell.mark(Marks.ANSWERED);
         return new Ending.Refused(Replier.mark(cell, thrown));
     }
@@ -226,7 +168,7 @@ final class HandlerInvoker {
         }
     }
 
-    /** Implements {@link TurnHost#failed}. A message whose handler has failed doesn't stay in the stash. */
+    /** Leaves a failure to supervision. A message whose handler has failed doesn't stay in the stash. */
     static void failed(Cell cell, ActorFailure failure, boolean isRolledBack) {
         if (cell.isMarked(Marks.STASHED)) {
             cell.ensureStash().remove(Objects.requireNonNull(cell.element(), "element"));
@@ -246,9 +188,8 @@ final class HandlerInvoker {
         if (cell.isMarked(Marks.STASHED)) {
             throw new IllegalStateException(cell.path() + " has already stashed " + Descriptions.name(message));
         }
-        var turn = cell.reversibleTurn();
-        if (turn != null) {
-            turn.actNow(); // an earlier unstash must not include this message
+        if (cell.isReversible()) {
+            cell.actions().actNow(); // an earlier unstash must not include this message
         }
         var stash = cell.ensureStash();
         if (stash.isFull()) {
@@ -263,36 +204,38 @@ final class HandlerInvoker {
 
     // ---- deliveries, requests and the runtime's own envelopes
 
-    /** Handles a delivery for a handler with a {@code @Limit}. It needs a permit unless it can do no work. */
-    static void handleLimited(Cell cell, DeliveredMessage delivered, LimitSettings limit) {
+    /** Handles a reliable delivery. One for a handler with a {@code @Limit} needs a permit, unless it can do no work. */
+    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
+        var limit = cell.type().limit(delivered.message());
+        if (limit == null) {
+            handleIfNew(cell, delivered);
+            return;
+        }
         var limits = cell.environment().limits();
+        var durable = cell.hasDurableState() ? cell.durable().input() : null;
         if (delivered.isDone()) {
             limits.withdraw(limit, delivered);
-        } else if (!delivered.mayReachHandler()
-                || cell.instance() instanceof SagaActor<?> saga
-                        && CellEffects.interpreter(cell, saga).isObsolete(delivered.message())) {
+        } else if (!delivered.mayReachHandler() || (durable != null && durable.isObsolete(delivered.message()))) {
             limits.withdraw(limit, delivered);
-            handleDelivery(cell, delivered);
-        } else if (cell.hasDurableState()
-                && delivered.tag() == null
-                && CellEffects.of(cell).receive(delivered) == null) {
+            handleIfNew(cell, delivered);
+        } else if (durable != null && delivered.tag() == null && durable.receive(delivered) == null) {
             limits.withdraw(limit, delivered); // a duplicate or out of order, and answered as such
         } else {
-            limits.run(limit, delivered, () -> handleDelivery(cell, delivered));
+            limits.run(limit, delivered, () -> handleIfNew(cell, delivered));
         }
     }
 
-    /** Handles a reliable delivery, unless it is a duplicate or out of order. */
-    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
+    /** Skips a delivery that is a duplicate or out of order. */
+    private static void handleIfNew(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
         if (cell.hasDurableState()) {
-            handleInput(cell, CellEffects.of(cell).receive(delivered));
+            handleInput(cell, cell.durable().input().receive(delivered));
             return;
         }
         var cold = cell.cold();
         if (cold.transientReceiver == null) {
             cold.transientReceiver = new TransientReceiver();
-            if (Policy.isStrict(cell.type())) {
+            if (Policy.enforcesReadOnlyRule(cell.type())) {
                 OriginMark.enable();
             }
         }
@@ -304,7 +247,7 @@ final class HandlerInvoker {
     /** Handles a {@code once} request, unless it is a repetition. A fake in a test handles every attempt. */
     static void handleRequest(Cell cell, RequestAttempt attempt) {
         if (cell.hasDurableState()) {
-            handleInput(cell, CellEffects.of(cell).receiveRequest(attempt));
+            handleInput(cell, cell.durable().input().receiveRequest(attempt));
         } else if (cell.type().standsFor() != cell.type()) {
             process(cell, attempt.message(), attempt, attempt.observed());
         } else {
@@ -320,10 +263,8 @@ final class HandlerInvoker {
         } else if (input instanceof Envelope envelope && input.admit()) {
             cell.cold().element = input;
             var observed = input.observed();
-            // A saga stays in the trace of its start, also after a wait or a crash.
-            var progress = cell.instance() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
-            if (observed != null && progress != null && input.way().isRetried()) {
-                observed = observed.inTrace(progress.origin().trace());
+            if (observed != null && cell.hasDurableState() && input.way().isRetried()) {
+                observed = cell.durable().input().inOwnTrace(observed);
             }
             process(cell, envelope.message(), null, observed);
         }
@@ -336,25 +277,12 @@ final class HandlerInvoker {
         }
     }
 
-    /** Answers a {@link RuntimeRequest}. A transaction's hold returns when that has ended. */
+    /** Answers a {@link RuntimeRequest}. */
     static void answer(Cell cell, Ask ask) {
-        if (ask.message() instanceof LookupRequest lookup) {
-            if (!lookup.start(ask, cell.lookupsIfRunning())) {
-                ask.complete(false);
-            }
-        } else if (!(ask.message() instanceof HoldRequest request)) {
-            CellEffects.answerEventRequest(cell, ask);
-        } else if (cell.hasDurableState()) {
-            recordActivity(cell.cold());
-            try {
-                cell.environment()
-                        .holds()
-                        .serve(cell.turn(), () -> CellEffects.of(cell), Dormancy.starter(cell), ask, request);
-            } finally {
-                cell.takeMarks();
-            }
+        if (cell.hasDurableState()) {
+            cell.durable().input().answer(ask);
         } else {
-            ask.fail(new IllegalStateException(cell.path() + " must be durable to take part in a transaction"));
+            ((RuntimeRequest) ask.message()).answerWithoutState(ask, cell.path());
         }
     }
 
@@ -383,7 +311,7 @@ final class HandlerInvoker {
         Throwable failure = null;
         cell.enterHook();
         try {
-            Lifecycle.run(cell, () -> runCallback(cell, continuation));
+            Lifecycle.run(cell, () -> continuation.run(cell.ref()));
         } catch (Throwable e) {
             failure = e;
             Supervisor.fail(cell, e);
@@ -393,41 +321,8 @@ final class HandlerInvoker {
                 observed.ended(running, failure);
             }
         }
-        var gate = cell.gate();
-        if (gate != null) {
-            gate.afterCallback();
-        }
-    }
-
-    /** If the actor has restarted, the callback still refers to the previous instance's fields. */
-    private static void runCallback(Cell cell, Continuation<?, ?> continuation) {
-        var creator = continuation.creator;
-        if (creator == null || !cell.hasDurableState()) {
-            continuation.run(cell.ref());
-            return;
-        } else if (creator.instance() == cell.instance()) {
-            if (creator.losesChangeOf(() -> continuation.run(cell.ref()))) {
-                throw new IllegalStateException("a callback of " + cell.path()
-                        + " modified a collection that a rollback has replaced. It must read the collection"
-                        + " from the field again");
-            }
-            var rejection = cell.turn().rejectedChange();
-            if (rejection != null) {
-                throw rejection;
-            }
-            return;
-        }
-        var guard = cell.turn().persistence().staleInstanceGuard();
-        var before = cell.behaviorStack();
-        var lostChange = guard.run(creator, () -> continuation.run(cell.ref()));
-        if (lostChange == null) {
-            cell.behaviorStack(BehaviorStack.rebind(
-                    cell.behaviorStack(), before, behavior -> guard.recreate(behavior, cell.instance())));
-        } else {
-            // Not a failure: the current instance is intact, and a restart would make its continuations stale too.
-            cell.turn().discard(lostChange);
-            cell.behaviorStack(before);
-            cell.publish(new SystemEvent.HookFailed(cell.path(), "ctx.pipeToSelf", lostChange));
+        if (cell.durability() != null) {
+            cell.durable().input().afterCallback();
         }
     }
 
@@ -456,7 +351,7 @@ final class HandlerInvoker {
     /**
      * Counts a message by actor class and message class. The runtime's own messages are not counted.
      *
-     * @param last the result of the previous call in this turn, which saves a lookup if the class is the same
+     * @param last the result of the previous call in this batch, which saves a lookup if the class is the same
      */
     static MessageCounterTable.@Nullable Counter count(
             Object element,

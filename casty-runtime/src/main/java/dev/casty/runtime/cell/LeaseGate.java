@@ -8,7 +8,8 @@ import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.actor.work.Departure;
+import dev.casty.runtime.actor.work.Work;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.runtime.storage.tenure.Tenure.Pin;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets one activation of a durable actor act only while its instance has the journal's lease. Messages, hooks and the tasks of its effects
- * all pass here. A cell has a gate only if instances may take turns at the journal. Confined to the actor's thread.
+ * all pass here. A cell has a gate only if several instances may share the journal. Confined to the actor's thread.
  *
  * <p>Without the lease, the activation is suspended: its messages stay in the mailbox, and its tasks wait here. When it resumes, it compares
  * its state with the journal, and restarts if another instance has changed its fields. A message always asks for the lease. A task doesn't if a newer
@@ -32,8 +33,8 @@ final class LeaseGate {
     /** How often a suspended actor for which callers wait checks whether another instance has changed it. */
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private final DurableActor durable;
     private final Cell cell;
-    private final Persistence persistence;
     private final TenureGuard guard;
     private final Queue<Runnable> tasks = new ArrayDeque<>(0);
 
@@ -54,9 +55,9 @@ final class LeaseGate {
         CLOSED
     }
 
-    LeaseGate(Cell cell, Persistence persistence, TenureGuard guard) {
-        this.cell = cell;
-        this.persistence = persistence;
+    LeaseGate(DurableActor durable, TenureGuard guard) {
+        this.durable = durable;
+        cell = durable.cell();
         this.guard = guard;
     }
 
@@ -105,24 +106,24 @@ final class LeaseGate {
 
     // ---- suspending and resuming
 
-    /** Ends a turn, and arranges for the activation to resume if anything waits for it. */
-    void afterTurn() {
+    /** Ends a batch, and arranges for the activation to resume if anything waits for it. */
+    void afterBatch() {
         guard.leave(cell.isRunning() ? pin() : Pin.NONE);
         if (stage != Stage.ACTIVE) {
-            guard.validated(Tenure.NONE); // so that nothing enters after the last turn
+            guard.validated(Tenure.NONE); // so that nothing enters after the last batch
             return;
         } else if (isWanted || !tasks.isEmpty() && !hasHandedOver()) {
-            guard.request(() -> inTurn(this::resume));
+            guard.request(() -> betweenMessages(this::resume));
             return;
         } else if (!tasks.isEmpty()) {
-            CellEffects.ifPresent(cell, ActorEffects::forgetFailures);
+            durable.withEffects(ActorEffects::forgetFailures);
         }
         guard.tenure.resumed(guard);
         if (!isWatching && isAwaited()) {
             isWatching = true;
             var scheduler = cell.environment().scheduler();
             guard.tenure.whenOver(
-                    guard.validIn(), guard, () -> scheduler.schedule(WATCH_NANOS, () -> inTurn(this::watch)));
+                    guard.validIn(), guard, () -> scheduler.schedule(WATCH_NANOS, () -> betweenMessages(this::watch)));
         }
     }
 
@@ -140,7 +141,7 @@ final class LeaseGate {
     }
 
     private boolean hasCaller() {
-        var effects = cell.cold().effects;
+        var effects = durable.effectsIfAny();
         return UnfinishedWork.has(cell, Work.OWED_REPLY)
                 || UnfinishedWork.has(cell, Work.CALLBACK)
                 || effects != null && effects.hasWaitingAttempts()
@@ -170,32 +171,32 @@ final class LeaseGate {
             return;
         }
         isWatching = true;
-        var unused = persistence
+        var unused = durable.persistence()
                 .recovery()
                 .checkAsStored()
-                .whenComplete((isAsStored, failure) -> inTurn(() -> {
+                .whenComplete((isAsStored, failure) -> betweenMessages(() -> {
                     isWatching = false;
                     isWanted |= failure == null && !isAsStored;
                 }));
     }
 
-    /** Thread-safe. A turn would reactivate an actor that has been passivated. */
-    private void inTurn(Runnable task) {
+    /** Thread-safe. A task would reactivate an actor that has been passivated. */
+    private void betweenMessages(Runnable task) {
         if (stage != Stage.CLOSED) {
-            cell.runInTurn(task);
+            cell.runBetweenMessages(task);
         }
     }
 
     private void resume() {
         try {
             long tenure = stage == Stage.ACTIVE ? enter() : Tenure.NONE;
-            var parts = cell.partsIfAny();
+            var parts = durable.partsIfAny();
             if (tenure != Tenure.NONE && revalidate(tenure, instanceToKeep())) {
                 isWanted = false;
-                if (cell.partsIfAny() != parts) {
+                if (durable.partsIfAny() != parts) {
                     endEffects();
                     CellEffects.clearStash(cell);
-                    CellEffects.start(cell);
+                    durable.startEffects();
                 }
                 runTasks();
             } else if (tenure != Tenure.NONE && cell.isRunning()) {
@@ -213,7 +214,7 @@ final class LeaseGate {
     }
 
     private long enter() {
-        var lost = persistence.ownership().lost();
+        var lost = durable.persistence().ownership().lost();
         if (lost != null) {
             throw lost;
         }
@@ -222,7 +223,7 @@ final class LeaseGate {
 
     /** Returns whether the state is current. If not, everything that this activation has derived from it ends. */
     private boolean revalidate(long tenure, @Nullable Object instance) {
-        if (tenure != guard.validIn() && !persistence.recovery().revalidate(instance)) {
+        if (tenure != guard.validIn() && !durable.persistence().recovery().revalidate(instance)) {
             stage = Stage.OUTDATED;
             endEffects();
             return false;
@@ -232,7 +233,7 @@ final class LeaseGate {
     }
 
     private void endEffects() {
-        CellEffects.close(cell, false);
+        durable.closeEffects(false);
         cell.environment().effects().eventWatches().end(cell.path());
     }
 
@@ -264,7 +265,7 @@ final class LeaseGate {
             hasJustStarted = true;
             return tenure != before;
         } finally {
-            stage = persistence.ownership().lost() == null ? Stage.ACTIVE : Stage.OUTDATED;
+            stage = durable.persistence().ownership().lost() == null ? Stage.ACTIVE : Stage.OUTDATED;
         }
     }
 
@@ -272,30 +273,24 @@ final class LeaseGate {
      * Returns whether a stopping actor's fields are current. A suspended activation ends like a crashed one, without a last entry, unless a hook
      * or a reply depends on its fields, or a passivation has to store its spec.
      */
-    static boolean beforeStop(Cell cell) {
-        var gate = cell.gate();
-        return gate == null || gate.keepsState();
-    }
-
-    private boolean keepsState() {
+    boolean beforeStop() {
         if (stage == Stage.ACTIVE && !guard.mayAct()) {
-            boolean needsState = cell.type().hasStopHook()
-                    || UnfinishedWork.owesReplies(cell)
-                    || !cell.isKeyed() && !cell.isStopping();
+            boolean needsState =
+                    cell.type().hasStopHook() || durable.owesReplies() || !cell.isKeyed() && !cell.isStopping();
             try {
                 if (needsState && cell.instanceIfAny() != null && revalidateForStop()) {
                     return true;
-                } else if (persistence.isLoaded()) {
-                    persistence.awaitWrites();
+                } else if (durable.persistence().isLoaded()) {
+                    durable.persistence().awaitWrites();
                 }
             } catch (JournalException e) {
                 Supervisor.of(cell).report(new ActorFailure(e, null), false);
-                cell.turn().abandonInstance();
+                durable.fail(e);
             }
             stage = Stage.OUTDATED;
         }
         if (stage == Stage.OUTDATED) {
-            persistence.recovery().unload();
+            durable.persistence().recovery().unload();
         }
         return stage != Stage.OUTDATED;
     }
@@ -303,7 +298,7 @@ final class LeaseGate {
     /** The only instance runs its stop hooks during an outage too, as a process without a handover does. */
     private boolean revalidateForStop() {
         long tenure = awaitLease(() -> guard.tenure.isUncontested(guard.validIn())
-                && persistence.journal().obstacle().isPresent());
+                && durable.persistence().journal().obstacle().isPresent());
         return tenure == Tenure.NONE || revalidate(tenure, null);
     }
 

@@ -1,20 +1,15 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
-import dev.casty.journal.Entry;
-import dev.casty.runtime.actor.event.ImplicitDefaultsLog;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
+import dev.casty.runtime.actor.durability.Hook;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
+import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.durable.EmptyStateType;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.spi.OutdatedInstanceException;
-import dev.casty.spi.StateType;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,23 +22,10 @@ final class Lifecycle {
     // ---- starting
 
     /** Connects the cell to its journal, if the actor is durable or its ownership is recorded there. */
-    static void attachPersistence(Cell cell, @Nullable String name) {
-        var environment = cell.environment();
-        StateType<Object> state = null;
-        if (cell.plan().durable()) {
-            ImplicitDefaultsLog.check(cell.type());
-            state = cell.type().state();
-        } else if (name != null && cell.parent() == null && environment.host().isOwned(name)) {
-            state = new EmptyStateType(cell.type().stableName());
-        }
-        var journal = state == null ? null : environment.journal(cell.path());
-        if (state != null && journal != null) {
-            var requests = cell.plan().durable() ? environment.requestStore() : null;
-            var persistence = new Persistence(cell, journal, state, environment.dispatcher(), requests);
-            cell.cold().turn = new Turn(cell, persistence);
-            cell.cold().persistence = persistence;
-            var guard = persistence.recovery().guard();
-            cell.cold().gate = guard == null ? null : new LeaseGate(cell, persistence, guard);
+    static void attachDurability(Cell cell) {
+        var durability = cell.environment().durabilityFor(cell);
+        if (durability != null) {
+            cell.cold().durability = durability;
         }
     }
 
@@ -68,19 +50,12 @@ final class Lifecycle {
     static void start(Cell cell, Supervisor.@Nullable Restart restart) {
         cell.enter(CellState.STARTING);
         try {
-            var persistence = cell.persistence();
-            var gate = cell.gate();
-            if (gate != null && gate.beforeStart() && restart != null) {
-                Dormancy.decideAgain(cell);
-            }
-            var reactivation = cell.hasCold() ? cell.cold().reactivation : null;
-            if (reactivation != null && reactivation.staysDormant(persistence)) {
+            var instance = cell.hasCold() ? createUnlessDormant(cell, restart != null) : create(cell);
+            if (instance == null) {
                 cell.enter(CellState.RUNNING);
                 Dormancy.start(cell);
                 return;
             }
-            var instance = persistence == null ? create(cell) : persistence.instanceToRecover(() -> create(cell));
-            recover(cell, instance);
             // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
             cell.instance(instance);
             if (!cell.type().limits().isEmpty()) {
@@ -108,7 +83,7 @@ final class Lifecycle {
                 cold.reactivation = null; // No spawn replaces a keyed actor, so it has nothing left to decide.
             }
             Supervisor.clearFailure(cell);
-            CellEffects.start(cell);
+            cell.ifDurable(DurableLifecycle::startEffects);
         }
         Residency.started(cell);
         if (restart != null && restart.isReported()) {
@@ -122,69 +97,49 @@ final class Lifecycle {
         return cell.factory().create(cell.environment().provisions());
     }
 
-    private static void recover(Cell cell, Object instance) {
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            cell.turn().recover(instance);
-            StoredSpecs.update(cell, persistence);
-            Residency.recovered(cell, persistence);
+    private static @Nullable Object createUnlessDormant(Cell cell, boolean isRestart) throws Throwable {
+        if (cell.durability() != null) {
+            return cell.durable().lifecycle().recover(isRestart);
         }
-    }
-
-    /** Implements {@link TurnHost#reload}. The stored effects start again as after a restart, but the instance's work continues. */
-    static void reload(Cell cell, Throwable cause) {
-        try {
-            var instance = cell.instance();
-            var persistence = cell.turn().persistence();
-            CellEffects.close(cell, false);
-            if (!persistence.resetFields(instance, () -> create(cell))) {
-                cell.replaceInstance(cause);
-                return;
-            }
-            CellEffects.clearStash(cell);
-            cell.cold().leavesTombstone = false;
-            recover(cell, instance);
-            CellEffects.start(cell);
-        } catch (Throwable e) {
-            Supervisor.fail(cell, e);
-        }
-    }
-
-    /** Fails the actor if another node has taken it over, for example during a pause. Its messages belong there. */
-    static void checkOwnership(Cell cell) {
-        var persistence = cell.persistence();
-        var lost = persistence == null ? null : persistence.ownership().lost();
-        if (lost != null) {
-            cell.inHook(() -> Supervisor.fail(cell, lost));
-        }
+        return Dormancy.staysDormant(cell, null) ? null : create(cell);
     }
 
     // ---- running user code
 
     /** Runs a hook or a callback, as a turn if the actor is durable. */
-    static void run(Cell cell, Turn.Hook body) throws Throwable {
-        if (cell.persistence() == null) {
+    static void run(Cell cell, Hook body) throws Throwable {
+        if (!cell.hasCold() || cell.durability() == null) {
             body.run();
         } else {
-            cell.turn().run(body);
+            cell.durable().lifecycle().run(body);
         }
     }
 
+    static void runStopHook(Cell cell, Object instance) {
+        runLastHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
+    }
+
+    static void runRestartHook(Cell cell, Object instance, ActorFailure failure) {
+        runLastHook(
+                cell,
+                "@PreRestart",
+                () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));
+    }
+
     /** Runs an instance's last hook, whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
-    static void runLastHook(Cell cell, String hook, Turn.Hook body) {
+    private static void runLastHook(Cell cell, String hook, Hook body) {
         if (cell.hasDurableState()) {
-            cell.turn().persistence().runUnwatched(() -> runAndReport(cell, hook, body));
-            UnfinishedWork.guardReplies(cell);
+            cell.durable().lifecycle().runLast(() -> runAndReport(cell, hook, body));
         } else {
             runAndReport(cell, hook, body);
         }
     }
 
-    private static void runAndReport(Cell cell, String hook, Turn.Hook body) {
+    private static void runAndReport(Cell cell, String hook, Hook body) {
         try {
             run(cell, body);
         } catch (Throwable e) {
-            rollBack(cell, e);
+            cell.ifDurable(state -> state.fail(e));
             cell.publish(new SystemEvent.HookFailed(cell.path(), hook, e));
             if (e instanceof VirtualMachineError error) {
                 throw error;
@@ -192,45 +147,17 @@ final class Lifecycle {
         }
     }
 
-    /** Discards the changes and effects of a failed handler or hook, if the actor is durable. */
-    static void rollBack(Cell cell, Throwable cause) {
-        if (cell.persistence() != null) {
-            cell.turn().fail(cause);
-        }
-    }
-
     /** Merges a diverged version of the state into the current instance. An exception fails the actor. */
     static void mergeState(Cell cell, StateMergeRequest versions) {
         cell.enterHook();
         try {
-            var instance = cell.instance();
-            run(cell, () -> {
-                boolean isMerged =
-                        versions.run(instance, restore(cell, versions.base()), restore(cell, versions.theirs()));
-                var persistence = cell.persistence();
-                if (isMerged && persistence != null) {
-                    CellEffects.close(cell, false); // the channels are rebuilt from the merged outbox
-                    persistence.state().mergeParts(versions.base(), versions.theirs());
-                }
-            });
-            versions.done(null);
-            cell.environment().effects().eventWatches().end(cell.path());
-            CellEffects.start(cell);
+            cell.durable().lifecycle().merge(versions);
         } catch (Throwable e) {
             versions.done(e);
             Supervisor.fail(cell, e);
         } finally {
             cell.leaveHook();
         }
-    }
-
-    private static Object restore(Cell cell, List<Entry> state) throws Throwable {
-        var instance = create(cell);
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            persistence.state().restore(instance, state);
-        }
-        return instance;
     }
 
     // ---- stopping
@@ -285,73 +212,30 @@ final class Lifecycle {
 
     /** Runs {@code OnStop} for a stop or a passivation. The actor has no children at this point. */
     static void stopInstance(Cell cell) {
+        var durable = cell.durability();
         try {
-            var gate = cell.gate();
-            boolean isCurrent = LeaseGate.beforeStop(cell);
             var instance = cell.instanceIfAny();
-            boolean hadEffects = cell.hasCold() && cell.cold().effects != null;
-            if (hadEffects) {
-                var cold = cell.cold();
-                if (cold.forwarding == null) {
-                    CellEffects.requeueRequests(cell);
-                }
-                CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
-            }
-            if (gate != null) {
-                gate.close();
-            }
-            if (instance != null && isCurrent) {
-                runStopHook(cell, instance, hadEffects);
-            } else if (instance != null && cell.type().hasStopHook()) {
-                // The stop hook is left to the process that has changed the fields, but this object has resources to
-                // release.
-                runLastHook(
-                        cell,
-                        "@PreRestart",
-                        () -> cell.type().preRestart(instance, new OutdatedInstanceException(), null, cell.context()));
-            } else {
-                UnfinishedWork.guardReplies(cell);
-            }
-            if (hadEffects) {
-                cell.turn().commit(null, List.of()); // the last delivery confirmations
+            if (durable != null) {
+                durable.lifecycle().stopInstance();
+            } else if (instance != null) {
+                runStopHook(cell, instance);
             }
         } finally {
             cell.instance(null); // so that the hook runs only once if a passivating actor is also stopped
-            var persistence = cell.persistence();
-            if (persistence == null || persistence.isSettled()) {
+            if (!cell.isDurableAnd(DurableLifecycle::deferStop)) {
                 terminateUnlessPassivating(cell);
-            } else {
-                cell.cold().stopAwaitsJournal = true;
             }
-        }
-    }
-
-    private static void runStopHook(Cell cell, Object instance, boolean hadEffects) {
-        var persistence = cell.persistence();
-        if (hadEffects && persistence != null && persistence.isTombstone()) {
-            // Outcomes that were written with the hook's change would begin an incarnation.
-            cell.turn().commit(null, List.of());
-        }
-        runLastHook(cell, "@OnStop", () -> cell.type().stop(instance, cell.context()));
-        if (persistence != null) {
-            cell.turn().afterStopHook(cell.is(CellState.PASSIVATING) && cell.cold().forwarding == null);
         }
     }
 
     /** Processes the results of journal writes, and completes a stop that was waiting for them. */
     static void journalSettled(Cell cell) {
-        var persistence = cell.persistence();
-        if (persistence == null) {
-            return;
-        }
-        cell.writeRejected(cell.turn().settle(cell.instanceIfAny()));
-        if (cell.cold().stopAwaitsJournal && persistence.isSettled()) {
-            cell.cold().stopAwaitsJournal = false;
+        if (cell.isDurableAnd(DurableLifecycle::settle)) {
             terminateUnlessPassivating(cell);
         }
     }
 
-    /** Passivation is completed at the end of the turn instead. */
+    /** Passivation is completed at the end of the batch instead. */
     private static void terminateUnlessPassivating(Cell cell) {
         if (cell.is(CellState.PASSIVATING)) {
             return;
@@ -369,15 +253,12 @@ final class Lifecycle {
         reset(cell);
         cell.enter(CellState.STOPPED);
         cell.environment().listeners().actorStopped(cell, cell.hasPassivated());
-        var persistence = cell.persistence();
-        if (persistence != null) {
-            cell.writeRejected(persistence.stopped());
-        }
+        cell.ifDurable(DurableLifecycle::stopped);
         var parent = cell.parent();
         if (parent == null) {
             cell.environment().stopped(cell);
         } else {
-            parent.runInTurn(() -> childStopped(parent, cell));
+            parent.runBetweenMessages(() -> childStopped(parent, cell));
         }
         var cold = cell.coldIfAny();
         if (cold == null) {
@@ -421,9 +302,7 @@ final class Lifecycle {
             cold.stash.removeIf(each -> each instanceof Input input && input.endsWithInstance());
             cold.stash.unstashAll();
         }
-        if (cold.effects != null) {
-            cold.effects.restarted();
-        }
+        cell.ifDurable(DurableLifecycle::instanceEnded);
         if (cold.transientReceiver != null) {
             cold.transientReceiver.instanceEnded();
         }

@@ -17,7 +17,7 @@ import java.util.List;
 final class LifecycleWaits {
     private LifecycleWaits() {}
 
-    /** Called at the end of a turn after which only a system message can continue the actor. */
+    /** Called at the end of a batch after which only a system message can continue the actor. */
     static void beforeSuspension(Cell cell) {
         var cold = cell.coldIfAny();
         if (cold == null || cold.wait != null) {
@@ -36,10 +36,9 @@ final class LifecycleWaits {
         }
     }
 
-    /** Replies that wait for the journal still go out, and end their callers' waits. The last one causes a turn. */
+    /** Replies that wait for the journal still go out, and end their callers' waits. The last one causes a batch. */
     private static void publishIfSettled(Cell cell, WaitEdge wait) {
-        var persistence = cell.persistence();
-        if (persistence == null || persistence.isSettled()) {
+        if (!cell.isDurableAnd(state -> !state.isSettled())) {
             publish(cell, wait);
         }
     }
@@ -132,7 +131,7 @@ final class LifecycleWaits {
             this.parent = parent;
         }
 
-        /** A turn withdraws the wait before it takes the system messages, so they must be checked first. */
+        /** A batch withdraws the wait before it takes the system messages, so they must be checked first. */
         @Override
         public boolean isPending() {
             return !cell.hasSystemMail() && super.isPending();

@@ -7,6 +7,9 @@ import dev.casty.SystemEvent;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.behavior.Stash;
+import dev.casty.runtime.actor.durability.Durability;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
+import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.ForwardingAddress;
@@ -14,10 +17,6 @@ import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.cell.spawn.WritableFactory;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.StaleInstanceGuard;
-import dev.casty.runtime.durable.Turn;
-import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
@@ -26,12 +25,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link Cell} that holds the actor's identity and its other rarely written fields. In memory, these
- * separate the fields that senders use from the fields that a turn uses. This class also routes a durable actor's side
- * effects to its {@link Persistence}, which holds them back until the actor's changes are committed.
+ * separate the fields that senders use from the fields that the actor's thread uses. This class also routes a durable actor's side
+ * effects to its {@link DurableOutput}, which holds them back until the actor's changes are committed.
  */
 abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     private static final String GENERATED_PREFIX = "$";
@@ -83,7 +84,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         return parent;
     }
 
-    final ActorPlan plan() {
+    public final ActorPlan plan() {
         return plan;
     }
 
@@ -112,6 +113,10 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     /** Creates future instances from another spec of the same actor class. */
     final void useFactoryOf(ActorSpec<?> spec) {
         factory = WritableFactory.of(spec);
+    }
+
+    final EventBus events() {
+        return environment.eventBus();
     }
 
     final void publish(SystemEvent event) {
@@ -174,7 +179,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     /**
      * Call this first on hot paths. The JIT compiler doesn't inline a method whose signature names an unloaded class,
-     * and a program may never load {@link ColdFields} or {@link Persistence}.
+     * and a program may never load {@link ColdFields} or {@link Durability}.
      */
     final boolean hasCold() {
         return cold != null;
@@ -203,33 +208,40 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         cold = cold().retainedWhilePassivated();
     }
 
-    /** Returns null unless the actor is durable. */
-    final @Nullable Persistence persistence() {
+    /** Returns null unless the actor has a journal. Thread-safe. */
+    public final @Nullable Durability durability() {
         var fields = cold;
-        return fields == null ? null : fields.persistence;
+        return fields == null ? null : fields.durability;
     }
 
     /** Whether the actor is durable and has a journal. One that only records its ownership there is not. */
     final boolean hasDurableState() {
-        return plan.durable() && persistence() != null;
+        return plan.durable() && durability() != null;
     }
 
-    /** Returns null unless the actor has a loaded state with parts. */
-    final @Nullable StateParts partsIfAny() {
-        var persistence = persistence();
-        return persistence == null ? null : persistence.state().partsIfAny();
+    /** The actor must have a journal. */
+    final Durability durable() {
+        return Objects.requireNonNull(durability(), "durability");
     }
 
-    /** The actor must have a {@link #persistence}. */
-    final Turn turn() {
-        return Objects.requireNonNull(cold().turn, "turn");
+    /** Runs a step of the lifecycle that only an actor with a journal has. */
+    final void ifDurable(Consumer<DurableLifecycle> step) {
+        var durable = durability();
+        if (durable != null) {
+            step.accept(durable.lifecycle());
+        }
     }
 
-    /** See {@link dev.casty.runtime.durable.DeferredEffects#requireNoTransaction}. */
+    /** Whether the actor has a journal, and this holds for it. */
+    final boolean isDurableAnd(Predicate<DurableLifecycle> condition) {
+        var durable = durability();
+        return durable != null && condition.test(durable.lifecycle());
+    }
+
+    /** See {@link DurableOutput#requireNoTransaction}. */
     final void requireNoTransaction(String action) {
-        var persistence = persistence();
-        if (persistence != null) {
-            persistence.effects().requireNoTransaction(action);
+        if (durability() != null) {
+            durable().output().requireNoTransaction(action);
         }
     }
 
@@ -262,12 +274,11 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     /** Whether another cell may replace this one or an ancestor, so that its unfinished work must be tracked. */
     final boolean isReplaceable() {
-        return persistence() != null || parent() != null || plan.type().key() != null;
+        return durability() != null || parent() != null || plan.type().key() != null;
     }
 
     public final boolean leavesState() {
-        var persistence = persistence();
-        return persistence != null && !persistence.isDeleted();
+        return isDurableAnd(state -> !state.isDeleted());
     }
 
     public final boolean leavesTombstone() {
@@ -286,41 +297,37 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         if (!hasCold()) {
             return false;
         }
-        var persistence = persistence();
-        return persistence != null && persistence.effects().isHolding();
+        var durable = durability();
+        return durable != null && durable.output().isHolding();
     }
 
     @Override
     public final void hold(DeferredEffect effect) {
-        Objects.requireNonNull(persistence(), "persistence").effects().hold(effect);
+        durable().output().hold(effect);
     }
 
     @Override
     public final void beforeBlocking() {
-        if (persistence() != null) {
-            turn().beforeBlocking();
+        if (durability() != null) {
+            durable().output().beforeBlocking();
         }
     }
 
     @Override
     public final void beforeQuery() {
-        if (turn().hasQueuedCommits()) {
-            turn().persistence().awaitReceipts(0);
-        }
+        durable().output().beforeQuery();
     }
 
     @Override
     public final void afterBlocking() {
-        var persistence = persistence();
-        if (persistence != null) {
-            persistence.effects().afterBlocking();
+        if (durability() != null) {
+            durable().output().afterBlocking();
         }
     }
 
     @Override
     public final @Nullable TransactionObserver transactionObserver() {
-        var effects = cold().effects;
-        return effects == null ? null : effects.transactionObserver();
+        return durable().output().transactionObserver();
     }
 
     @Override
@@ -338,11 +345,11 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     /** A reply from outside of the actor's turns may reveal a change that its callback has made. */
     private void afterCallback(DeferredEffect effect) {
-        var persistence = persistence();
+        var durable = durability();
         if (effect instanceof HeldReply reply && reply.ask().hasLostChange()) {
-            StaleInstanceGuard.refuse(effect);
-        } else if (persistence != null && plan.durable() && !hasPassivated()) {
-            persistence.effects().afterCallback(effect);
+            HeldReply.refuseForLostChange(effect);
+        } else if (durable != null && plan.durable() && !hasPassivated()) {
+            durable.output().releaseAfterCallback(effect);
         } else {
             afterOwnCommit(effect);
         }
@@ -362,21 +369,21 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     /** Like {@link #whenDurable}, but ignores the actor whose handler the current thread is running. */
     final void afterOwnCommit(DeferredEffect effect) {
-        var persistence = persistence();
+        var durable = durability();
         if (hasPassivated()) {
             // The ask arrived during passivation, and the next activation has handled it.
             forwarding().whenDurable(effect);
-        } else if (persistence == null) {
+        } else if (durable == null) {
             effect.release();
         } else {
-            persistence.effects().whenDurable(effect);
+            durable.output().releaseWhenDurable(effect);
         }
     }
 
     @Override
     public final boolean awaitBriefly(BooleanSupplier done) {
-        var persistence = persistence();
-        return persistence == null || persistence.journal().help(done)
+        var durable = durability();
+        return durable == null || durable.output().helpJournal(done)
                 ? environment.dispatcher().awaitBriefly(done)
                 : done.getAsBoolean();
     }

@@ -1,12 +1,13 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
+import dev.casty.runtime.actor.durability.StashPlace;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.durable.effects.Unstashing;
+import dev.casty.runtime.actor.work.Departure;
+import dev.casty.runtime.actor.work.Work;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,24 +101,21 @@ final class Passivation {
     }
 
     static void passivateIfIdle(Cell cell) {
-        if (cell.persistence() != null) {
-            cell.turn().settleQueuedCommits(); // an eviction is not a system message
+        var durable = cell.durability();
+        if (durable != null) {
+            durable.input().settleQueuedCommits(); // an eviction is not a system message
         }
         var cold = cell.cold();
         var passivation = cold.passivation;
         if (passivation != null && cell.is(CellState.RUNNING) && !UnfinishedWork.delays(cell, Departure.IDLE)) {
-            boolean isCurrent = LeaseGate.beforeStop(cell);
-            if (cold.effects != null && cold.effects.closesChannelsFirst()) {
+            if (durable != null && !durable.lifecycle().beforePassivation()) {
                 return;
             }
-            CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
             cell.enter(CellState.PASSIVATING);
             // The timer would reactivate the actor if the last write takes longer than the idle time.
             passivation.cancelTimer();
             cold.forwarding = passivation.forwarding;
-            if (isCurrent && passivation.isLocal() && cold.persistence != null) {
-                passivation.storeSpec(cold.persistence);
-            }
+
             Lifecycle.stopInstance(cell);
         } else if (cell.is(CellState.RUNNING) && cell.isKeyed() && UnfinishedWork.has(cell, Work.CHILD)) {
             cell.events().keptByChildren(cell.actorClass(), cell.path());
@@ -125,15 +123,16 @@ final class Passivation {
     }
 
     /** The spec lets a stored ref reactivate the actor. An unreferenced actor without a state stores nothing. */
-    private void storeSpec(Persistence persistence) {
-        boolean hasState = persistence.isStored() && !persistence.isTombstone();
-        storedNothing = !hasState;
-        if (hasState || isReferenced) {
-            persistence.state().parts().activationRecord().writeSoon();
+    static boolean needsSpec(Cell cell, boolean hasState) {
+        var passivation = ifAny(cell);
+        if (passivation == null || !passivation.isLocal()) {
+            return false;
         }
+        passivation.storedNothing = !hasState;
+        return hasState || passivation.isReferenced;
     }
 
-    /** Completes the passivation at the end of a turn, after the last changes have been committed. */
+    /** Completes the passivation at the end of a batch, after the last changes have been committed. */
     static void complete(Cell cell) {
         var cold = cell.cold();
         if (cold.isKeyedStop) {
@@ -145,16 +144,12 @@ final class Passivation {
             return;
         }
         // Bookkeeping also wakes the cell, but only a message may start the next incarnation.
-        if (cell.isKeyed()
-                && cold.persistence != null
-                && (cold.persistence.isTombstone() || cold.gate != null && cold.persistence.isStored())) {
+        if (cell.isKeyed() && cell.isDurableAnd(DurableLifecycle::mayHaveEnded)) {
             Dormancy.decideAgain(cell);
         }
         Lifecycle.reset(cell);
         cell.enter(CellState.PASSIVATED);
-        if (cold.persistence != null) {
-            cell.writeRejected(cold.persistence.stopped());
-        }
+        cell.ifDurable(DurableLifecycle::stopped);
         if (cold.passivation != null) {
             cold.passivation.cancelTimer();
         }
@@ -171,7 +166,7 @@ final class Passivation {
             return false;
         }
         cell.enter(CellState.STARTING);
-        Lifecycle.attachPersistence(cell, cell.name());
+        Lifecycle.attachDurability(cell);
         if (cell.cold().isStartDelayed) {
             // The effect that stopped the actor is still pending, and its handler would stop it again at once.
             cell.environment().scheduler().schedule(Supervisor.BLOCKED_JOURNAL_DELAY_NANOS, cell::launch);
@@ -185,7 +180,7 @@ final class Passivation {
 
     /**
      * Ends the stop of a keyed actor, whose queued and unstashed messages go to its next incarnation. A clustered cell
-     * forwards them to its name, and a local cell keeps them by being passivated at the end of the turn.
+     * forwards them to its name, and a local cell keeps them by being passivated at the end of the batch.
      */
     static void stopKeyed(Cell cell) {
         if (cell.outlivesStop()) {
@@ -207,7 +202,7 @@ final class Passivation {
             cell.rejectAll();
         }
         DeathWatch.terminate(cell);
-        if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
+        if (cold.leavesTombstone || cell.isDurableAnd(DurableLifecycle::isDeleted)) {
             Dormancy.decideAgain(cell);
         }
     }
@@ -222,7 +217,7 @@ final class Passivation {
             if (each instanceof DeathWatch.Notice) {
                 cell.reject(each);
             } else {
-                Unstashing.keepForNextInstance(stash, each, cell.outlivesStop());
+                StashPlace.keepForNextInstance(stash, each, cell.outlivesStop());
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedPath;
@@ -13,7 +14,6 @@ import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.OnceKey;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * can find a sender's ref in its state.
  *
  * <p>If no actor has the path, a parent that has just started may be about to spawn it. The lookup is therefore
- * repeated in the parent's turn, and messages are buffered in order until then.
+ * repeated on the parent's thread, and messages are buffered in order until then.
  */
 public final class PathTarget implements HostedPath {
     private static final String NO_ACTOR =
@@ -107,7 +107,7 @@ public final class PathTarget implements HostedPath {
     }
 
     /** Returns the names on the path, starting with the top-level actor's. */
-    List<String> names() {
+    public List<String> names() {
         return names;
     }
 
@@ -148,7 +148,10 @@ public final class PathTarget implements HostedPath {
         var cell = resolve();
         if (cell != null) {
             cell.deliver(element);
-        } else if (isKeyed && element instanceof Ask ask && ask.message() instanceof EventRequest) {
+        } else if (isKeyed
+                && element instanceof Ask ask
+                && ask.message() instanceof RuntimeRequest request
+                && !request.needsInstance()) {
             environment.reactivate(names, type, null, () -> activateFor(element)); // without state, it stays dormant
         } else if (isKeyed) {
             activateFor(element);
@@ -221,7 +224,7 @@ public final class PathTarget implements HostedPath {
         return cell == null ? waitOfLookup() : cell.currentWait();
     }
 
-    /** A missing actor is looked up in the turn of its closest ancestor, unless that ancestor is the sender. */
+    /** A missing actor is looked up on the thread of its closest ancestor, unless that ancestor is the sender. */
     private @Nullable WaitEdge waitOfLookup() {
         Cell ancestor = null;
         var next = environment.topLevel(names.getFirst());
@@ -298,8 +301,7 @@ public final class PathTarget implements HostedPath {
     }
 
     /** Returns the cell that currently has the path, or null. Thread-safe. */
-    @Nullable
-    Cell cell() {
+    public @Nullable Cell cell() {
         var cell = environment.topLevel(names.getFirst());
         for (int depth = 1; cell != null && depth < names.size(); depth++) {
             cell = Children.named(cell, names.get(depth));

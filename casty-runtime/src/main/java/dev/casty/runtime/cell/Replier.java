@@ -72,7 +72,7 @@ final class Replier {
                 && cell.hasDurableState()
                 && !cell.isMarked(Marks.ANSWERED | Marks.IN_HOOK);
         if (refuses) {
-            cell.turn().refuseAtEnd(DeclaredRefusal.unwrap(cause));
+            cell.actions().refuseAtEnd(DeclaredRefusal.unwrap(cause));
             cell.mark(Marks.ANSWERED);
         }
         return refuses;
@@ -148,7 +148,7 @@ final class Replier {
             return;
         }
         cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
-        if (cell.hasDurableState() && cell.turn().hasChanges()) {
+        if (cell.hasDurableState() && cell.durable().output().hasChanges()) {
             reportIfFails(cell, stage, Descriptions.name(message));
         }
         cell.input().runsUntil(stage);
@@ -190,7 +190,7 @@ final class Replier {
         var cause = Completions.unwrap(failure);
         if (Policy.of(cell.type()).rollsBackFailedStages() && cell.hasDurableState()) {
             if (!isRefusal(cell, cause) || !refusesAtEnd(cell, cause)) {
-                cell.turn().failAtEnd(cause);
+                cell.actions().failAtEnd(cause);
             }
             return true;
         } else if (isStored) {

@@ -1,11 +1,13 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.work.Departure;
+import dev.casty.runtime.actor.work.Work;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.budget.Resident;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.time.Expiring;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +46,7 @@ final class Residency extends Resident {
     private final Cell cell;
 
     /** Null for a keyed actor that is not durable. */
-    private final @Nullable Persistence persistence;
+    private final @Nullable DurableLifecycle state;
 
     private long reportedBytes;
     private volatile boolean wasDue;
@@ -58,15 +60,15 @@ final class Residency extends Resident {
         PINNED
     }
 
-    private Residency(Cell cell, @Nullable Persistence persistence) {
+    private Residency(Cell cell, @Nullable DurableLifecycle state) {
         this.cell = cell;
-        this.persistence = persistence;
+        this.state = state;
     }
 
-    private static Residency attach(Cell cell, Persistence persistence) {
-        var residency = new Residency(cell, persistence);
+    private static Residency attach(Cell cell, DurableLifecycle state) {
+        var residency = new Residency(cell, state);
         cell.cold().residency = residency;
-        persistence.estimateHeap();
+        state.estimateHeap();
         return residency;
     }
 
@@ -77,20 +79,20 @@ final class Residency extends Resident {
     // ---- the actor's thread
 
     /** Starts reading the state of a cell that is being launched, as soon as the budget allows it. */
-    static void launch(Cell cell, Persistence persistence) {
+    static void launch(Cell cell, DurableLifecycle state) {
         if (cell.plan().durable() && cell.isKeyed()) {
-            cell.environment().memoryBudget().admit(attach(cell, persistence));
+            cell.environment().memoryBudget().admit(attach(cell, state));
         } else {
-            cell.prefetch(persistence);
+            cell.prefetch(state);
         }
     }
 
     /** Ends the load. It must end before {@code OnStart} runs, which may wait for another activation. */
-    static void recovered(Cell cell, Persistence persistence) {
+    static void recovered(Cell cell, DurableLifecycle state) {
         var residency = cell.cold().residency;
         boolean mayPassivate = residency != null || cell.cold().passivation != null || cell.isClustered();
-        if (mayPassivate && isDue(cell, persistence) && !cell.hasMessages()) {
-            residency = residency == null ? attach(cell, persistence) : residency;
+        if (mayPassivate && state.isDue() && !cell.hasMessages()) {
+            residency = residency == null ? attach(cell, state) : residency;
             residency.wasDue = true;
         }
         if (residency != null) {
@@ -107,16 +109,11 @@ final class Residency extends Resident {
         }
     }
 
-    private static boolean isDue(Cell cell, Persistence persistence) {
-        var parts = persistence.state().partsIfAny();
-        return parts != null && parts.wakeMillis() <= cell.wallMillis();
-    }
-
-    /** Called at the end of each turn, since every change of the size and the end of any work take a turn. */
-    void afterTurn() {
+    /** Called at the end of each batch, since every change of the size and the end of any work take one. */
+    void afterBatch() {
         reportSize();
         if (stage == Stage.RESIDENT || !cell.isRunning() || cell.hasSystemMail()) {
-            return; // another turn takes the system messages, which would reactivate a passivated cell
+            return; // another batch takes the system messages, which would reactivate a passivated cell
         }
         parkRetries();
         if (cell.is(CellState.RUNNING) && Dormancy.isDormant(cell) && hasParkedRetries()) {
@@ -131,16 +128,14 @@ final class Residency extends Resident {
 
     /** An outage of a receiver would otherwise keep all of its senders in memory. */
     private void parkRetries() {
-        var effects = cell.cold().effects;
-        if (effects != null && cell.is(CellState.RUNNING) && !cell.hasMessages() && !isPinned() && !isSpared()) {
+        if (state != null && cell.is(CellState.RUNNING) && !cell.hasMessages() && !isPinned() && !isSpared()) {
             long share = budget().limitBytes() / HISTORIES_PER_BUDGET;
-            effects.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
+            state.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
         }
     }
 
     private boolean hasParkedRetries() {
-        var effects = cell.cold().effects;
-        return effects != null && effects.parkedRetries() > 0;
+        return state != null && state.hasParkedRetries();
     }
 
     private boolean isIdle() {
@@ -152,9 +147,7 @@ final class Residency extends Resident {
     }
 
     private void reportSize() {
-        var effects = cell.cold().effects;
-        long effectBytes = effects == null ? 0 : effects.heapBytes();
-        long bytes = ACTOR_BYTES + effectBytes + (persistence == null ? 0 : persistence.heapBytes());
+        long bytes = ACTOR_BYTES + (state == null ? 0 : state.heapBytes());
         if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
             reportedBytes = bytes;
             budget().resize(this, bytes);
@@ -196,12 +189,12 @@ final class Residency extends Resident {
     private boolean mayLeave() {
         return cell.cold().passivation != null
                 && !wouldLoseState()
-                && !(wasDue && persistence != null && isDue(cell, persistence))
+                && !(wasDue && state != null && state.isDue())
                 && cell.instanceIfAny() != null;
     }
 
     private boolean wouldLoseState() {
-        return persistence == null && !(cell.type().isStateless() && hasOnlySharedDependencies());
+        return state == null && !(cell.type().isStateless() && hasOnlySharedDependencies());
     }
 
     /** A dependency that is created for each instance, such as a prototype bean, may hold the actor's state. */
@@ -233,7 +226,7 @@ final class Residency extends Resident {
         return passivation == null ? otherwise : passivation.lastActivityNanos(otherwise);
     }
 
-    /** A bounded mailbox would fill up, and a cell that is being retired holds up a handover. */
+    /** A bounded mailbox would fill up, and a cell that is being retired holds up a move. */
     @Override
     protected boolean isUrgent(long waitedNanos) {
         return cell.isBounded()
@@ -243,8 +236,8 @@ final class Residency extends Resident {
     }
 
     private static long nanosLeft(Object element, long waitedNanos) {
-        if (element instanceof Ask ask && ask.message() instanceof HoldRequest) {
-            return 0; // its transaction may hold the actors that would have to make room
+        if (element instanceof Ask ask && ask.message() instanceof RuntimeRequest request && request.isUrgent()) {
+            return 0;
         }
         long left = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
         // An asynchronous ask knows only its whole timeout.
@@ -258,7 +251,7 @@ final class Residency extends Resident {
 
     @Override
     protected void load() {
-        cell.prefetch(Objects.requireNonNull(persistence, "persistence"));
+        cell.prefetch(Objects.requireNonNull(state, "state"));
     }
 
     @Override
@@ -273,7 +266,7 @@ final class Residency extends Resident {
     /** The actor passivates only after it has taken this request, which would otherwise reactivate it. */
     private void requestPassivation(boolean isLastResort) {
         if (!isEnding()) {
-            cell.runInTurn(() -> {
+            cell.runBetweenMessages(() -> {
                 stage = Stage.CHOSEN;
                 this.isLastResort = isLastResort;
             });

@@ -5,7 +5,7 @@ import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MessageWait;
@@ -27,10 +27,6 @@ import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
-import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.durable.RequestLookups;
-import dev.casty.runtime.durable.transaction.HoldRequest;
-import dev.casty.runtime.durable.transaction.LookupRequest;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -39,19 +35,19 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a {@link Cell} that accepts messages and runs the actor's turns on the dispatcher. A turn handles the
- * pending system messages and one batch of ordinary messages.
+ * The part of a {@link Cell} that accepts messages and runs the actor on the dispatcher, in batches. A batch has the
+ * pending system messages and a limited number of ordinary messages.
  *
  * <p>Messages wait in the {@link LinkedQueue} that the cell extends, or in a {@link BoundedQueue}. System messages wait
  * in a stack that is reversed when it is drained. They take priority, and are handled in every {@link CellState}.
  *
- * <p>A cell is <i>scheduled</i> while it runs or waits for a turn. Otherwise it is <i>idle</i> (it has no messages) or
+ * <p>A cell is <i>scheduled</i> while it runs or waits for a thread. Otherwise it is <i>idle</i> (it has no messages) or
  * <i>suspended</i> (it can't handle messages, for example during a restart or the lookup of a request id). Only the thread that ends the idle or
- * suspended state may submit the cell, so turns never overlap, and each turn happens-before the next. A message wakes
+ * suspended state may submit the cell, so batches never overlap, and each batch happens-before the next. A message wakes
  * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
  * before it checks the cell's state, while the cell publishes its state before it checks for messages.
  */
-abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.Source {
+abstract class ScheduledCell extends NamedCell implements Task {
     private static final VarHandle SUSPENDED;
     private static final VarHandle SYSTEM_MAIL;
     private static final VarHandle STATE;
@@ -96,7 +92,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
     /** Calls {@link #prefetch}, now or when the memory budget has room. */
     abstract void launchDurable();
 
-    abstract void beginTurn();
+    abstract void beginBatch();
 
     abstract void handle(Object element);
 
@@ -140,11 +136,11 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
 
     /**
      * Sends a message, even to a stopped actor. Only the sender that wakes the cell checks whether it has stopped, so
-     * senders read nothing that a running turn writes, and each sender's dead letters stay in order.
+     * senders read nothing that a running batch writes, and each sender's dead letters stay in order.
      */
     @Override
     public final void tell(Object element) {
-        // Duplicates the fast path of Sending.tell, to save one level of inlining between two turns.
+        // Duplicates the fast path of Sending.tell, to save one level of inlining between two batches.
         int epoch = ListenerEpoch.current();
         if ((epoch == ListenerEpoch.NONE || isUnobserved(epoch))
                 && !OriginMark.isInUse()
@@ -177,29 +173,17 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
                 && new Admission(this, boundedQueue(), whenFull).offer(element)) {
             wakeForBoundedMessage();
         }
-        startLookup(element);
+        announce(element);
     }
 
-    /** Comes after the wake-up, which connects a passivated cell to its journal. */
-    private void startLookup(Object element) {
-        if (element instanceof RequestAttempt attempt) {
-            var lookups = lookups();
-            if (lookups != null) {
-                lookups.start(attempt);
+    /** Tells the durable half about an ask. This comes after the wake-up, which connects a passivated cell to its journal. */
+    private void announce(Object element) {
+        if (element instanceof Ask && hasCold()) {
+            var durable = durability();
+            if (durable != null) {
+                durable.input().enqueued(element);
             }
-        } else if (element instanceof Ask ask && ask.message() instanceof LookupRequest lookup) {
-            lookup.start(ask, lookups());
         }
-    }
-
-    @Override
-    public final @Nullable RequestLookups lookupsIfRunning() {
-        return is(CellState.RUNNING) ? lookups() : null;
-    }
-
-    private @Nullable RequestLookups lookups() {
-        var persistence = persistence();
-        return persistence == null ? null : persistence.lookups();
     }
 
     /** See {@link HostedActor#deliverOrWait}. */
@@ -210,7 +194,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
             deliver(element);
         } else if (boundedQueue().offerOrObserve(element, onSpace)) {
             wakeForBoundedMessage();
-            startLookup(element);
+            announce(element);
         } else {
             return false;
         }
@@ -225,7 +209,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         } else if (push(element)) {
             submit();
         }
-        startLookup(element);
+        announce(element);
     }
 
     private BoundedQueue boundedQueue() {
@@ -241,12 +225,12 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
 
     /** Called by the sender that has woken the cell. If the actor has stopped, that sender rejects the message. */
     private void submit() {
-        if (state == CellState.RUNNING || needsTurn()) {
+        if (state == CellState.RUNNING || needsBatch()) {
             environment().dispatcher().execute(this);
         }
     }
 
-    private boolean needsTurn() {
+    private boolean needsBatch() {
         if (is(CellState.PASSIVATED) && reactivate()) {
             return false;
         }
@@ -269,29 +253,25 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
     }
 
     /** Runs a short task on the actor's thread, between two messages. */
-    public final void runInTurn(Runnable task) {
+    public final void runBetweenMessages(Runnable task) {
         tellSystem(new SystemMessage.Run(task));
     }
 
-    /** Submits the first turn of an activation. Any previous actor with the same name must have stopped. */
+    /** Submits the first batch of an activation. Any previous actor with the same name must have stopped. */
     final void launch() {
-        if (persistence() == null) {
+        if (!hasCold() || durability() == null) {
             environment().dispatcher().execute(this);
         } else {
             launchDurable();
         }
     }
 
-    /** Workers must not wait for the journal: at startup, more actors recover than there are workers. */
-    final void prefetch(Persistence persistence) {
-        persistence
-                .recovery()
-                .prefetch(
-                        environment().effects().stateLocks(),
-                        () -> environment().dispatcher().execute(this));
+    /** Submits the first batch once the state has been read. */
+    final void prefetch(DurableLifecycle state) {
+        state.prefetch(() -> environment().dispatcher().execute(this));
     }
 
-    // ---- turns: one thread at a time
+    // ---- batches: one thread at a time
 
     @Override
     public final void run() {
@@ -312,7 +292,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         MessageCounterTable.Counter counter = null;
         boolean isHeldUp = false;
         try {
-            beginTurn();
+            beginBatch();
             handleSystemMail();
             // A system message that a hook sent to its own actor, such as a stop, precedes the next message.
             while (remaining > 0 && systemMail == null && state == CellState.RUNNING) {
@@ -345,7 +325,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
             }
             afterMessages(remaining == 0);
         } finally {
-            endTurn(isHeldUp);
+            endBatch(isHeldUp);
         }
     }
 
@@ -378,41 +358,41 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         trackBacklog(fullBatch);
         var residency = hasCold() ? cold().residency : null;
         if (residency != null) {
-            residency.afterTurn();
+            residency.afterBatch();
         }
     }
 
-    private void endTurn(boolean isHeldUp) {
-        var gate = gate();
-        if (gate != null) {
-            gate.afterTurn();
+    private void endBatch(boolean isHeldUp) {
+        var durable = hasCold() ? durability() : null;
+        if (durable != null) {
+            durable.input().afterBatch();
         }
         if (state == CellState.RUNNING && !isHeldUp || isStopped()) {
-            if (needsAnotherTurn()) {
+            if (needsAnotherBatch()) {
                 environment().dispatcher().executeLater(this);
             }
         } else if (isReadyToPassivate()) {
-            endLastTurn();
+            endLastBatch();
         } else if (!trySuspend()) {
             environment().dispatcher().executeLater(this);
         }
     }
 
     private boolean isReadyToPassivate() {
-        return is(CellState.PASSIVATING) && !cold().stopAwaitsJournal;
+        return is(CellState.PASSIVATING) && !isDurableAnd(DurableLifecycle::isStopDeferred);
     }
 
     /** Once the cell is idle, each later sender reactivates it or forwards its own message. */
-    private void endLastTurn() {
+    private void endLastBatch() {
         completePassivation();
         if (is(CellState.PASSIVATED)) {
             dropSettledNotice();
-            if (needsAnotherTurn() && !reactivate()) {
+            if (needsAnotherBatch() && !reactivate()) {
                 environment().dispatcher().executeLater(this);
             }
             return;
         }
-        while (needsAnotherTurn()) {
+        while (needsAnotherBatch()) {
             if (systemMail != null) {
                 environment().dispatcher().executeLater(this);
                 return;
@@ -430,7 +410,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
     }
 
     /** If this returns false, the cell has become idle. */
-    private boolean needsAnotherTurn() {
+    private boolean needsAnotherBatch() {
         return hasCold() && hasUnstashed() || !tryBecomeIdle();
     }
 
@@ -489,32 +469,10 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         return element;
     }
 
-    /** Returns null unless instances may take turns at the actor's journal. */
-    final @Nullable LeaseGate gate() {
-        return hasCold() ? cold().gate : null;
-    }
-
-    private boolean mustWait(Object element) {
-        var turn = cold().turn;
-        if (turn != null && turn.hasQueuedCommits() && turn.putsOff(mayFollowQueued(element))) {
-            return true;
-        }
-        var gate = cold().gate;
-        var lookups = element instanceof RequestAttempt ? lookups() : null;
-        return lookups != null
-                        && lookups.mustWait((RequestAttempt) element, () -> tellSystem(SystemMessage.Settled.INSTANCE))
-                || gate != null && !gate.admits(element);
-    }
-
-    private static boolean mayFollowQueued(Object element) {
-        return element instanceof Ask ask
-                && (ask.message() instanceof HoldRequest hold && hold.followsQueued()
-                        || ask.message() instanceof LookupRequest);
-    }
-
-    /** An element that waits for queued commits, the lease or the lookup of its id stays first in line, and a system message resumes the cell. */
+    /** An element that a durable actor can't take yet stays first in line, and a system message resumes the cell. */
     private boolean putBackUntilReady(Object element, boolean external) {
-        if (!mustWait(element)) {
+        var durable = durability();
+        if (durable == null || durable.input().admits(element)) {
             return false;
         }
         if (external) {
@@ -550,8 +508,8 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         var cold = cold();
         boolean wasFromMailbox = !cold.wasStashed;
         clearElement(cold, external);
-        if (cold.effects != null) {
-            cold.effects.afterMessage(wasFromMailbox);
+        if (cold.durability != null) {
+            cold.durability.input().afterMessage(wasFromMailbox);
         }
     }
 
@@ -616,14 +574,14 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
     public final CellStats stats() {
         var cold = coldIfAny();
         var timers = cold == null ? null : cold.timers;
-        var effects = cold == null ? null : cold.effects;
+        var durable = durability();
         int size = isIdle() ? 0 : mailboxSize(HIGH_WATER);
         var oldest = size == 0 || isBounded() ? null : first(ObservedMessage.class, HIGH_WATER);
         return new CellStats(
                 size,
                 oldest == null ? 0 : Math.max(0, environment().clock().nanoTime() - oldest.enqueuedAt()),
                 timers == null ? 0 : timers.size(),
-                effects == null ? 0 : effects.pendingDeliveries());
+                durable == null ? 0 : durable.pendingDeliveries());
     }
 
     private void trackBacklog(boolean fullBatch) {
@@ -657,7 +615,7 @@ abstract class ScheduledCell extends NamedCell implements Task, RequestLookups.S
         }
         environment().listeners().handlerRunsLong(this, message, Duration.ofNanos(nanos));
         if (!isBounded()) {
-            checkHighWater(); // the mailbox may grow for a long time before the turn ends
+            checkHighWater(); // the mailbox may grow for a long time before the batch ends
         }
     }
 }

@@ -11,14 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Encodes the spec that is stored so that an actor can be reactivated later. It is the spec of the actor's top-level
  * ancestor, because the runtime reactivates a child by creating that ancestor.
  */
-final class StoredSpecs {
+public final class StoredSpecs {
     private StoredSpecs() {}
-
-    /** Returns the top-level ancestor, which is the actor itself if it has no parent. */
-    static Cell rootOf(Cell actor) {
-        var parent = actor.parent();
-        return parent == null ? actor : rootOf(parent);
-    }
 
     /**
      * Returns the spec that an actor stores for its own reactivation. It is null if the cluster knows the spec, or if
@@ -27,7 +21,7 @@ final class StoredSpecs {
      * @throws CodecException if a constructor argument can't be encoded
      */
     static byte @Nullable [] own(Cell actor) {
-        var root = rootOf(actor);
+        var root = actor.root();
         return root.plan().durable() ? encode(root, actor) : null;
     }
 
@@ -40,7 +34,7 @@ final class StoredSpecs {
     }
 
     /** Returns the spec that senders store for a receiver. A top-level receiver need not be durable. */
-    static byte @Nullable [] forSenders(Cell receiver) {
+    public static byte @Nullable [] forSenders(Cell receiver) {
         if (receiver.isKeyed()) {
             return null; // its name says how to create it
         }

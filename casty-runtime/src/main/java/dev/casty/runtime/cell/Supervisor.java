@@ -7,7 +7,9 @@ import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.event.RepeatedFailure;
+import dev.casty.runtime.actor.host.SequenceConflictException;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -15,7 +17,6 @@ import dev.casty.runtime.actor.supervision.EffectRestarts;
 import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import dev.casty.runtime.actor.turn.Policy;
-import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import dev.casty.saga.GetResult;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.Objects;
@@ -82,7 +83,7 @@ final class Supervisor {
         return supervisor == null ? null : supervisor.lastFailure;
     }
 
-    /** Whether the actor has failed and its parent decides what follows. Called between two turns. */
+    /** Whether the actor has failed and its parent decides what follows. Called between two batches. */
     static boolean awaitsVerdict(Cell cell) {
         var failure = lastFailure(cell);
         return cell.is(CellState.FAILED) && failure != null && !(failure.cause() instanceof StateLostException);
@@ -107,8 +108,8 @@ final class Supervisor {
         var cause = failure.cause();
         boolean isStarting = cell.is(CellState.STARTING);
         lastFailure = failure;
-        Lifecycle.rollBack(cell, cause);
-        UnfinishedWork.guardReplies(cell);
+        cell.ifDurable(state -> state.fail(cause));
+        cell.ifDurable(DurableLifecycle::guardReplies);
         cell.enter(CellState.FAILED);
         if (cause instanceof StateLostException) {
             stateLost(failure);
@@ -142,7 +143,7 @@ final class Supervisor {
      * so a child keeps its messages and restarts to read again. If that fails too, the parent's state is also lost.
      */
     private void stateLost(ActorFailure failure) {
-        CellEffects.close(cell, true);
+        cell.ifDurable(DurableLifecycle::stateLost);
         if (cell.parent() != null && cell.instanceIfAny() != null) {
             beginRestart(new Restart(failure, 0, 0));
         } else {
@@ -202,10 +203,7 @@ final class Supervisor {
     }
 
     private SupervisionDecision stopIfUnreadable(SupervisionDecision decision) {
-        var persistence = cell.persistence();
-        return decision instanceof SupervisionDecision.Restart
-                        && persistence != null
-                        && persistence.recovery().isUnreadable()
+        return decision instanceof SupervisionDecision.Restart && cell.isDurableAnd(DurableLifecycle::isUnreadable)
                 ? new SupervisionDecision.Stop("its state can't be read, and a restart would not change that")
                 : decision;
     }
@@ -304,7 +302,7 @@ final class Supervisor {
         return supervisor != null && supervisor.effectRestarts != null;
     }
 
-    /** Implements {@link TurnHost#skipsRestart}. */
+    /** Whether an instance stays after this failure of an effect, because a restart would end other work. */
     static boolean skipsRestart(Cell cell, String effectId) {
         var supervisor = ifAny(cell);
         return supervisor != null
@@ -351,7 +349,7 @@ final class Supervisor {
     void replaceStaleInstance(Throwable cause) {
         if (cell.isRunning()) {
             UnfinishedWork.beforeReplacement(cell);
-            UnfinishedWork.guardReplies(cell);
+            cell.ifDurable(DurableLifecycle::guardReplies);
             beginRestart(new Restart(new ActorFailure(cause, cell.current()), 0, 0, false));
         }
     }
@@ -374,7 +372,7 @@ final class Supervisor {
             Lifecycle.start(cell, null);
             return;
         }
-        UnfinishedWork.guardReplies(cell);
+        cell.ifDurable(DurableLifecycle::guardReplies);
         var cause = new OutdatedInstanceException();
         var next = new Restart(new ActorFailure(cause, null), 0, 0, false);
         if (Children.list(cell).isEmpty()) {
@@ -386,7 +384,7 @@ final class Supervisor {
         var isBegun = new AtomicBoolean();
         Runnable begin = () -> {
             if (isBegun.compareAndSet(false, true)) {
-                cell.runInTurn(() -> {
+                cell.runBetweenMessages(() -> {
                     if (cell.is(CellState.RESTARTING) && restart == next) {
                         beginRestart(next);
                     }
@@ -411,14 +409,10 @@ final class Supervisor {
     /** Runs {@code PreRestart} and begins the backoff. The actor has no children at this point. */
     void discardInstance() {
         var current = Objects.requireNonNull(restart, "restart");
-        var failure = current.failure();
         var instance = cell.instanceIfAny();
         try {
             if (instance != null) {
-                Lifecycle.runLastHook(
-                        cell,
-                        "@PreRestart",
-                        () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));
+                Lifecycle.runRestartHook(cell, instance, current.failure());
             }
         } finally {
             backOff(current);

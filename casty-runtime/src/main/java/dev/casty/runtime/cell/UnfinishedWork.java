@@ -1,12 +1,13 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.event.LossLog.Source;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.TimerMessage;
-import dev.casty.runtime.cell.Work.Treatment;
+import dev.casty.runtime.actor.work.Departure;
+import dev.casty.runtime.actor.work.Work;
+import dev.casty.runtime.actor.work.Work.Treatment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,20 +37,20 @@ final class UnfinishedWork {
             return (work == Work.MESSAGE || work == Work.MESSAGE_OF_CHILD && cell.parent() != null)
                     && cell.hasMessages();
         }
-        var effects = cold.effects;
+        if (cold.durability != null && cold.durability.has(work)) {
+            return true;
+        }
         return switch (work) {
-            case MESSAGE -> cell.hasMessages() || cell.hasUnstashed() || cold.gate != null && cold.gate.hasWaiters();
+            case MESSAGE -> cell.hasMessages() || cell.hasUnstashed();
             case MESSAGE_OF_CHILD -> cell.parent() != null && has(cell, Work.MESSAGE);
             case STASHED -> cold.stash != null && !cold.stash.isEmpty();
             case STASHED_ASK ->
                 cold.stashedAsks != null
                         && cold.stashedAsks.areAwaited(
                                 cell.environment().clock().nanoTime());
-            case CALLBACK -> cold.continuations > 0 || effects != null && effects.hasRunningStages();
+            case CALLBACK -> cold.continuations > 0;
             case OWED_REPLY -> cold.owedReplies != null && !cold.owedReplies.isEmpty();
-            case UNSTORED_REPLY_TO -> effects != null && effects.owesReplyFromMemory();
-            case REPLY_TO -> effects != null && effects.mayOweReplyFromMemory();
-            case EFFECT -> effects != null && effects.needsActor() && (cold.gate == null || !cold.gate.hasHandedOver());
+            case UNSTORED_REPLY_TO, REPLY_TO, EFFECT -> false;
             case TIMER -> cold.receiveTimeout != null || cold.timers != null && !cold.timers.isEmpty();
             // For the watchers of a dormant cell, its stop is the actor's, unless a key can activate that again.
             case WATCH ->
@@ -84,17 +85,16 @@ final class UnfinishedWork {
         var cold = cell.cold();
         return has(cell, Work.CHILD)
                 || has(cell, Work.CALLBACK)
-                || owesReplies(cell)
                 || cold.stash != null && cold.stash.setAside().findAny().isPresent()
                 || !timerMessages(cold).isEmpty()
-                || cold.effects != null && cold.effects.hasReminderOfStartHook()
+                || cell.isDurableAnd(DurableLifecycle::isDisturbedByRestart)
                 || Supervisor.restartsWithSiblings(cell);
     }
 
     // ---- moves
 
     /**
-     * Implements {@link HostedActor#findUnfinishedWork}. It checks each actor of a subtree in its own turn, and therefore waits for
+     * Implements {@link HostedActor#findUnfinishedWork}. It checks each actor of a subtree on its own thread, and therefore waits for
      * running handlers. Thread-safe; the callback must be fast.
      */
     static void findBeforeMove(Cell root, Consumer<Boolean> result) {
@@ -107,7 +107,7 @@ final class UnfinishedWork {
     }
 
     private static void visit(Cell cell, AtomicInteger pending, AtomicBoolean found, Runnable done) {
-        cell.runInTurn(() -> {
+        cell.runBetweenMessages(() -> {
             var children = Children.list(cell);
             found.compareAndSet(false, delays(cell, Departure.MOVE));
             if (pending.addAndGet(children.size() - 1) == 0) {
@@ -118,8 +118,8 @@ final class UnfinishedWork {
     }
 
     /**
-     * Whether an actor plainly has no work, which saves a turn for most actors of a large shard. Seeing it idle makes
-     * its last turn visible, and a turn that starts meanwhile could just as well have followed the search.
+     * Whether an actor plainly has no work, which saves a batch for most actors of a large shard. Seeing it idle makes
+     * its last batch visible, and a batch that starts meanwhile could just as well have followed the search.
      */
     private static boolean isAtRest(Cell cell) {
         if (!cell.isIdle()) {
@@ -141,7 +141,7 @@ final class UnfinishedWork {
         }
         var log = cell.events().losses();
         if (cell.is(CellState.STARTING)) {
-            var root = StoredSpecs.rootOf(cell);
+            var root = cell.root();
             log.startedByHook(source, cell.actorClass(), message, root.isClustered() || root.isKeyed());
         } else if (source != Source.WATCH || !cell.type().hasStartHook()) { // such a hook may watch again
             log.startedByHandler(source, cell.actorClass(), message);
@@ -167,7 +167,7 @@ final class UnfinishedWork {
         if (cold.continuations > 0) {
             cell.events().losses().droppedCallback(cell.actorClass(), cell.path(), reason, outlivesInstance(cell));
         }
-        Children.list(cell).forEach(child -> child.runInTurn(() -> reportCallbacks(child, reason)));
+        Children.list(cell).forEach(child -> child.runBetweenMessages(() -> reportCallbacks(child, reason)));
     }
 
     static void beforeRestart(Cell cell) {
@@ -179,29 +179,6 @@ final class UnfinishedWork {
         if (has(cell, Work.CHILD) || has(cell, Work.CALLBACK)) {
             cell.events().losses().replaced(cell.actorClass(), cell.path());
         }
-    }
-
-    /** Whether a callback may change the instance of a durable actor, and then reply. */
-    static boolean owesReplies(Cell cell) {
-        return cell.hasDurableState()
-                && cell.instanceIfAny() != null
-                && (has(cell, Work.OWED_REPLY) || has(cell, Work.REPLY_TO));
-    }
-
-    /** Called when the instance's fields are no longer written. A reply that it owes fails if a callback changes them. */
-    static void guardReplies(Cell cell) {
-        if (owesReplies(cell)) {
-            var abandoned = cell.turn().persistence().staleInstanceGuard().abandon();
-            forEachOwedReply(cell, ask -> ask.guard(abandoned), handle -> handle.guard(abandoned));
-        }
-    }
-
-    static void forEachOwedReply(Cell cell, Consumer<Ask> forAsk, Consumer<StoredReplyTo> forRequest) {
-        var owed = cell.cold().owedReplies;
-        if (owed != null) {
-            owed.all().forEach(forAsk);
-        }
-        CellEffects.ifPresent(cell, effects -> effects.forEachReplyTo(forRequest));
     }
 
     /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */
@@ -231,7 +208,7 @@ final class UnfinishedWork {
                 boolean isLeftToHook = startsAgain
                         && cell == ending
                         && transition == Transition.MOVE
-                        && cell.persistence() != null
+                        && cell.durability() != null
                         && cell.type().hasStartHook();
                 if (!isLeftToHook) {
                     timers.forEach(each ->
@@ -245,7 +222,8 @@ final class UnfinishedWork {
             }
         }
         Children.list(cell)
-                .forEach(child -> child.runInTurn(() -> report(child, ending, transition, reason, startAgain)));
+                .forEach(
+                        child -> child.runBetweenMessages(() -> report(child, ending, transition, reason, startAgain)));
     }
 
     private static List<Object> timerMessages(ColdFields cold) {
@@ -267,6 +245,6 @@ final class UnfinishedWork {
     }
 
     private static boolean outlivesInstance(Cell cell) {
-        return cell.persistence() != null || StoredSpecs.rootOf(cell).isClustered();
+        return cell.durability() != null || cell.root().isClustered();
     }
 }

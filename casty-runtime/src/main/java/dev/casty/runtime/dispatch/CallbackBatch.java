@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that runs the user callbacks (future stages and event subscribers) submitted during one actor's turn. A
+ * A task that runs the user callbacks (future stages and event subscribers) submitted during one batch of an actor. A
  * separate task per callback would cost more than the ask that triggers it.
  *
  * <p>A callback may block, and must not delay the others. Several workers may therefore run the same batch
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #closeForSharing}. Both counts and the closed flag share one word, so that no callback can be added unnoticed.
  */
 final class CallbackBatch implements Task {
-    /** The number of messages that an actor handles in one turn. */
+    /** The number of messages that an actor handles in one batch. */
     static final int LARGE_CAPACITY = 64;
     /** Enough for an actor whose messages arrive one at a time. */
     private static final int SMALL_CAPACITY = 4;

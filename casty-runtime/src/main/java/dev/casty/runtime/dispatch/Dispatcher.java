@@ -9,10 +9,10 @@ public interface Dispatcher {
     /** Submits a task. If called on a worker, the task may run ahead of queued tasks. */
     void execute(Task task);
 
-    /** Submits a task behind the queued tasks. For a task that has used up its turn. */
+    /** Submits a task behind the queued tasks. For a task that has used up its batch. */
     void executeLater(Task task);
 
-    /** Returns the maximum number of messages that a task may handle in one turn. */
+    /** Returns the maximum number of messages that a task may handle in one batch. */
     int batchSize();
 
     /**

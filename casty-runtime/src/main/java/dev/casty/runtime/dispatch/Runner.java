@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The per-thread context of a thread that runs tasks. It tells code which task the current thread is running, and
  * caches objects for reuse between tasks.
  */
-// The API check of release 50145d3 loads this class by name, as a superclass in that release's test kit.
+// The API check of Preview 1 loads this class by name, as a superclass in that release's test kit.
 public abstract class Runner {
     private static final ThreadLocal<@Nullable Runner> CURRENT = new ThreadLocal<>();
     /**
@@ -116,7 +116,7 @@ public abstract class Runner {
         RUNNER_CACHE[slotOf(Thread.currentThread())] = null;
     }
 
-    /** Whether the current task should end its turn after this message. */
+    /** Whether the current task should end its batch after this message. */
     public abstract boolean shouldYield();
 
     /** Whether the thread runs only tasks, so that an interrupt can only be meant for the current task. */

@@ -330,7 +330,7 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
     }
 
     /**
-     * Like {@link #enqueue}, for a task that has used up its turn: a task from the shared queue runs first, if there is
+     * Like {@link #enqueue}, for a task that has used up its batch: a task from the shared queue runs first, if there is
      * one. The task itself stays local, because a searching worker would otherwise move it to another core after every
      * turn.
      */

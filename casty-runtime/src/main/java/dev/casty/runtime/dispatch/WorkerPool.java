@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Queues.</b> Each worker has a local {@link RunQueue}, and a hand-off slot for the actor that its current actor
  * has just made runnable, so a conversation stays in one core's cache and needs no wake-ups. Tasks from outside the
- * pool go to a shared queue. A task that has used up its turn goes to the local queue, but lets a shared task run
+ * pool go to a shared queue. A task that has used up its batch goes to the local queue, but lets a shared task run
  * first. A worker polls its hand-off slot, its local queue and the shared queue, and finally steals. Periodically it
  * polls the shared queue first, so that no task starves behind a busy worker.
  *
@@ -314,7 +314,7 @@ public final class WorkerPool implements Dispatcher {
                 spin(done);
             }
         } else if (isPlatformCallerWithFreeCore()) {
-            // The receiver's worker may have taken the request already, or may still be ending the previous turn.
+            // The receiver's worker may have taken the request already, or may still be ending the previous batch.
             if (runningReceiverPolicy.shouldSpin()) {
                 spin(done);
             }

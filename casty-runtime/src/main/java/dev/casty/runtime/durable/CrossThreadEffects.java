@@ -33,7 +33,7 @@ final class CrossThreadEffects {
     /** The last failure of a handler. */
     private @Nullable Failure<Throwable> handlerFailure;
 
-    private long transactionStep = -1;
+    private boolean isStepOfTransaction;
 
     /** Created on first use, because most actors produce all their effects in their own turns. */
     private volatile @Nullable Queue<Submission> submitted;
@@ -74,6 +74,7 @@ final class CrossThreadEffects {
     }
 
     private void nextStep(int by) {
+        isStepOfTransaction = false;
         long next = step + by;
         step = next;
     }
@@ -89,14 +90,14 @@ final class CrossThreadEffects {
 
     /** Records that the running handler has failed. */
     void fail(Throwable cause) {
-        if (step != transactionStep) {
+        if (!isStepOfTransaction) {
             handlerFailure = new Failure<>(step, cause);
         }
     }
 
     /** Records that the running step is a transaction. Its handlers can't defer a reply, so effects from other threads aren't theirs. */
     void beginTransaction() {
-        transactionStep = step;
+        isStepOfTransaction = true;
     }
 
     void setBlocked(@Nullable BlockedHandler handler) {

@@ -26,9 +26,6 @@ public final class DeferredEffects {
     private final EffectQueue queue = new EffectQueue();
     private final CrossThreadEffects crossThread;
 
-    private boolean isInTransaction;
-    private boolean hasReleasedEarly;
-
     DeferredEffects(JournalAppender appender) {
         this.appender = appender;
         crossThread = new CrossThreadEffects(appender);
@@ -38,12 +35,17 @@ public final class DeferredEffects {
 
     /** Called when a handler or hook starts. */
     void begin() {
-        hasReleasedEarly = false;
+
         crossThread.nextStep();
     }
 
-    /** Whether effects are being deferred, which is the case while a handler or hook runs. */
-    public boolean isHolding() {
+    /** Follows {@link #begin} for a transaction, whose handlers all count as one. */
+    void beginTransaction() {
+        crossThread.beginTransaction();
+    }
+
+    /** Whether other threads see that a turn is open. The actor's own thread asks its {@link TurnPhase}. */
+    boolean isHolding() {
         return crossThread.isHandling();
     }
 
@@ -68,7 +70,7 @@ public final class DeferredEffects {
 
     /**
      * Releases an effect once all changes so far are durable, including those of a running handler. May be called on
-     * any thread, except the actor's while {@link #isHolding} is true.
+     * any thread, except the actor's while a turn is open.
      */
     public void whenDurable(DeferredEffect effect) {
         crossThread.whenDurable(effect, false);
@@ -88,50 +90,23 @@ public final class DeferredEffects {
      * Called before the handler blocks on another actor. Waits until earlier changes are durable, and then releases the
      * messages that the handler has sent so far. Until {@link #afterBlocking}, effects from other threads are released
      * immediately too, because the awaited reply may depend on them, unless the handler {@link BlockedHandler#holdsReplies}.
+     *
+     * @return whether it has released any message of the handler
      */
-    void beforeBlocking(BlockedHandler handler) {
-        if (!isHolding()) {
-            return; // called from a constructor, which has not seen the state
-        }
-        requireNoTransaction("wait for another actor");
+    boolean beforeBlocking(BlockedHandler handler) {
+
         appender.awaitDurable();
         crossThread.setBlocked(handler);
         crossThread.drainTo(queue, false);
         queue.release(appender.lastChange());
-        hasReleasedEarly |= queue.hasCurrent(DeferredEffect::mayReleaseEarly);
+        boolean releases = queue.hasCurrent(DeferredEffect::mayReleaseEarly);
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
-    }
-
-    /** Whether {@link #beforeBlocking} has released any of the running handler's messages. */
-    public boolean hasReleasedEarly() {
-        return hasReleasedEarly;
+        return releases;
     }
 
     /** Called when the awaited reply has arrived or failed. */
     public void afterBlocking() {
         crossThread.setBlocked(null);
-    }
-
-    // ---- in a transaction, whose handlers all count as one
-
-    /** Whether a transaction holds the actor. */
-    boolean isInTransaction() {
-        return isInTransaction;
-    }
-
-    void setInTransaction(boolean isHeld) {
-        isInTransaction = isHeld;
-        if (isHeld) {
-            crossThread.beginTransaction();
-        }
-    }
-
-    /** Throws if a transaction holds the actor. The action completes "a handler must not". */
-    public void requireNoTransaction(String action) {
-        if (isInTransaction) {
-            throw new IllegalStateException(
-                    appender.key + " was asked in a transaction, where a handler must not " + action);
-        }
     }
 
     /** Releases the answer to an ask of the transaction, whose coordinator decides whether anyone else sees it. */

@@ -1,9 +1,12 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.runtime.actor.durability.ActionTarget;
+import dev.casty.runtime.actor.durability.TurnActions;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After the turn, it waits for the journal like an effect, so that a rejected write undoes the actions too.
  */
-final class Intents implements DeferredEffect {
+public final class Intents implements TurnActions, DeferredEffect {
     /** Must not be changed. */
     static final Intents NONE = new Intents();
 
@@ -37,6 +40,9 @@ final class Intents implements DeferredEffect {
     /** Whether an action has been performed that only a restart can undo. */
     boolean isIrreversible;
 
+    /** Whether a blocking ask has sent messages that were held. */
+    boolean hasReleasedEarly;
+
     /** Null unless a read-only message has left the turn. */
     @Nullable
     RepeatableTurn repeatable;
@@ -55,16 +61,74 @@ final class Intents implements DeferredEffect {
     private List<Action> deferred = List.of();
     private List<Action> undo = List.of();
 
-    private record Action(Turn.Target target, Runnable task) {}
+    private record Action(ActionTarget target, Runnable task) {}
 
-    void atEnd(Turn.Target target, Runnable task) {
+    Intents() {}
+
+    @Override
+    public void atEnd(ActionTarget target, Runnable task) {
         deferred = deferred.isEmpty() ? new ArrayList<>(1) : deferred;
         deferred.add(new Action(target, task));
     }
 
-    void onRollback(Turn.Target target, Runnable task) {
+    @Override
+    public void onRollback(ActionTarget target, Runnable task) {
         undo = undo.isEmpty() ? new ArrayList<>(1) : undo;
         undo.add(new Action(target, task));
+    }
+
+    @Override
+    public void onBehaviorChange(Runnable undo) {
+        stackReset = Objects.requireNonNullElse(stackReset, undo);
+    }
+
+    @Override
+    public void actNow() {
+        act();
+        cantUndo();
+    }
+
+    @Override
+    public void cantUndo() {
+        isIrreversible = true;
+    }
+
+    @Override
+    public void stopAtEnd() {
+        stops = true;
+    }
+
+    @Override
+    public void refuseAtEnd(Throwable cause) {
+        refusal = cause;
+    }
+
+    @Override
+    public void failAtEnd(Throwable cause) {
+        failure = cause;
+    }
+
+    /** Deletes the state and stops the actor if the turn succeeds. */
+    public void deleteAtEnd() {
+        deletes = true;
+    }
+
+    /** Erases the storage if the running turn succeeds, or else with the next one. */
+    public void eraseAtEnd(Rewrite rewrite) {
+        erasure = rewrite;
+    }
+
+    /** Makes the next bookkeeping a snapshot, if it has an instance or the state is a tombstone. */
+    public void snapshotAtEnd() {
+        needsSnapshot = true;
+    }
+
+    /**
+     * Notes that the running or next turn records the refusal of a message. If nothing else changes, a keyed actor without a
+     * state keeps that record as a tombstone, which expires.
+     */
+    public void recordsRefusal() {
+        recordsRefusal = true;
     }
 
     boolean hasUndo() {
@@ -76,7 +140,12 @@ final class Intents implements DeferredEffect {
         return hasUndo() || !deferred.isEmpty() || deletes || stops || stackReset != null;
     }
 
-    Stream<Runnable> deferredTasks() {
+    boolean hasActionFor(ActionTarget target) {
+        return Stream.concat(deferred.stream(), undo.stream()).anyMatch(each -> each.target() == target);
+    }
+
+    /** Returns the actions that wait for the end of the turn, in order. */
+    public Stream<Runnable> deferredActions() {
         return deferred.stream().map(Action::task);
     }
 
@@ -105,24 +174,20 @@ final class Intents implements DeferredEffect {
         recordsRefusal = false;
     }
 
-    /**
-     * Drops the deferred actions and undoes the others, latest first.
-     *
-     * @param kept the target whose actions stay, or null
-     * @return whether that concerned a timer or a child, whose handle the instance may hold
-     */
-    boolean undoActions(Turn.@Nullable Target kept) {
-        var undone = Stream.concat(deferred.stream(), undo.stream()).filter(each -> each.target() != kept);
-        boolean hadHandles = undone.anyMatch(each -> each.target() != Turn.Target.OTHER);
+    /** Drops the selected actions that are deferred, and undoes the others, latest first. */
+    void undo(Rollback.Actions selected) {
+        if (selected == Rollback.Actions.NONE) {
+            return;
+        }
+        var kept = selected == Rollback.Actions.ALL ? null : ActionTarget.OWN_TIMER;
         undo.reversed().stream()
                 .filter(each -> each.target() != kept)
                 .forEach(each -> each.task().run());
         deferred = only(kept, deferred);
         undo = only(kept, undo);
-        return hadHandles;
     }
 
-    private static List<Action> only(Turn.@Nullable Target target, List<Action> actions) {
+    private static List<Action> only(@Nullable ActionTarget target, List<Action> actions) {
         return actions.stream()
                 .filter(each -> each.target() == target)
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -133,6 +198,6 @@ final class Intents implements DeferredEffect {
 
     @Override
     public void refuse(String reason, Throwable cause) {
-        undoActions(null);
+        undo(Rollback.Actions.ALL);
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.event.Hazard;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.RequestOutcome;
@@ -29,7 +30,8 @@ public final class OnceAsks {
     /** Takes the place of a receiver's path. */
     public static final String TRANSACTION = "a transaction";
 
-    private final TurnHost actor;
+    private final SendingActor actor;
+    private final TurnHost host;
     private final Persistence persistence;
     private final AskNotes stored;
     private final List<Note> notes;
@@ -47,9 +49,10 @@ public final class OnceAsks {
      */
     private record Request(String receiver, String id, Supplier<RequestOutcome> outcome, boolean hasServices) {}
 
-    public OnceAsks(TurnHost actor, Persistence persistence, String scope) {
-        this.actor = actor;
-        this.persistence = persistence;
+    public OnceAsks(Turn turn, String scope) {
+        actor = turn.actor();
+        host = turn.host();
+        persistence = turn.persistence();
         stored = new AskNotes(persistence.state().parts(), scope);
         notes = stored.all();
     }
@@ -90,9 +93,9 @@ public final class OnceAsks {
         }
         before.put(index, index < notes.size() ? notes.get(index).kind() : Kind.UNHANDLED);
         if (index < notes.size() && notes.get(index).mayHaveChanged()) {
-            return Math.max(1, actor.wallMillis() - notes.get(index).millis());
+            return Math.max(1, host.wallMillis() - notes.get(index).millis());
         }
-        var note = new Note(request.receiver, request.id, actor.wallMillis(), Kind.ASKED);
+        var note = new Note(request.receiver, request.id, host.wallMillis(), Kind.ASKED);
         if (index < notes.size()) {
             notes.set(index, note);
         } else {
@@ -115,7 +118,7 @@ public final class OnceAsks {
 
     /** The client of a {@code once} request may never repeat it, and must not do so after its retention. */
     private long expiryMillis() {
-        return actor.input().way() == Way.ONCE ? actor.wallMillis() + 2 * actor.retentionMillis() : AskNotes.WITH_SCOPE;
+        return actor.input().way() == Way.ONCE ? host.wallMillis() + 2 * host.retentionMillis() : AskNotes.WITH_SCOPE;
     }
 
     /** Records the requests that have certainly had no effect, and reports those of earlier attempts that this one has left out. */
@@ -182,7 +185,7 @@ public final class OnceAsks {
     }
 
     private void report(String problem) {
-        actor.events()
+        host.events()
                 .hazards()
                 .report(actor.actorType().actorClass(), UNMATCHED, () -> ReadOnlyRule.attemptOf(actor) + " " + problem);
     }

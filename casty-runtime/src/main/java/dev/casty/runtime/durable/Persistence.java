@@ -61,14 +61,14 @@ public final class Persistence {
             @Nullable RequestStore requests) {
         this.actor = actor;
         var key = actor.path();
-        var turns = ReadModels.of(journal).tenure();
-        var tenure = turns == null ? null : new TenureGuard(turns, key);
+        var shared = ReadModels.of(journal).tenure();
+        var tenure = shared == null ? null : new TenureGuard(shared, key);
         appender = new JournalAppender(actor, key, journal, dispatcher, tenure);
         snapshots = new SnapshotWriter(appender);
         state = new LoadedState(actor, type);
         writer = new StateWriter(appender, snapshots);
         effects = new DeferredEffects(appender);
-        lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender, effects);
+        lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
         recovery = new StateRecovery(appender, snapshots, state, writer, effects, lookups, tenure);
         EffectHolder.enable();
     }

@@ -34,6 +34,9 @@ public interface PersistentActor {
 
     void requestStop();
 
+    /** Whether a transaction holds the actor. */
+    boolean isInTransaction();
+
     /** Whether a handler may be rolled back in place, which needs a copy of the fields. */
     boolean rollsBackInPlace(Object instance);
 
@@ -82,7 +85,7 @@ public interface PersistentActor {
     /** Called when an entry with this wake time, in epoch milliseconds, has been appended. */
     void wakeAt(long wakeMillis, OpenJournal journal);
 
-    /** Schedules a turn in which the actor calls {@link Persistence#settle}. Thread-safe. */
+    /** Schedules a task in which the actor calls {@link Persistence#settle}. Thread-safe. */
     void settleSoon();
 
     /** Reports that a change could not be written. Does nothing if the cause is null. */

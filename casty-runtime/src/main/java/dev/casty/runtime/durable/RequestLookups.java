@@ -31,7 +31,6 @@ public final class RequestLookups {
     private final RequestStore store;
     private final String storedPath;
     private final JournalAppender appender;
-    private final DeferredEffects effects;
 
     /** Changes when earlier lookups become invalid. Null while the previous activation may still be writing. */
     private volatile @Nullable Object epoch;
@@ -72,11 +71,10 @@ public final class RequestLookups {
         }
     }
 
-    RequestLookups(RequestStore store, String storedPath, JournalAppender appender, DeferredEffects effects) {
+    RequestLookups(RequestStore store, String storedPath, JournalAppender appender) {
         this.store = store;
         this.storedPath = storedPath;
         this.appender = appender;
-        this.effects = effects;
     }
 
     /** Whether answered requests can be stored as rows now. */
@@ -215,7 +213,7 @@ public final class RequestLookups {
     }
 
     private void forgetUpTo(long entry) {
-        if (!effects.isInTransaction()) { // whose earlier asks have added rows that no entry has yet
+        if (!appender.actor().isInTransaction()) { // whose earlier asks have added rows that no entry has yet
             numberRecent();
         }
         long limit = Math.min(entry, oldestAhead());

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable;
 
 import dev.casty.Behavior;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.spi.Restored;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * Confined to the actor's thread.
  */
 public final class StaleInstanceGuard {
-    public static final String LOST_CHANGE =
-            "a callback modified fields of an instance that was restarted, stopped or rolled back, so the changes are"
-                    + " lost. Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
 
     private final PersistentActor actor;
     private final LoadedState state;
@@ -95,11 +91,6 @@ public final class StaleInstanceGuard {
     /** Recreates a stale instance's behavior for the given instance. */
     public Restored<?> recreate(Behavior behavior, Object instance) {
         return state.decode(List.of()).recreate(instance, behavior);
-    }
-
-    /** Fails a reply that may depend on a lost change. */
-    public static void refuse(DeferredEffect reply) {
-        reply.refuse("its reply may depend on a lost change", new IllegalStateException(LOST_CHANGE));
     }
 
     public WatchedInstance watch() {

@@ -13,16 +13,15 @@ import java.util.function.Consumer;
  */
 public final class TransactionTurns {
     private final Turn turn;
-    private final TurnHost actor;
+    private final TurnHost host;
     private final Persistence persistence;
-    private final DeferredEffects effects;
+
     private boolean hasQueuedCommits;
 
     TransactionTurns(Turn turn) {
         this.turn = turn;
-        actor = turn.actor();
+        host = turn.host();
         persistence = turn.persistence();
-        effects = persistence.effects();
     }
 
     /** Stores the random initial values of an actor without a state, which even an aborted transaction may reveal. */
@@ -38,50 +37,32 @@ public final class TransactionTurns {
         if (lookups != null) {
             lookups.numberRecent();
         }
-        persistence.keepBaselines(actor.instance());
-        turn.begin();
-        effects.setInTransaction(true);
+        persistence.keepBaselines(host.instance());
+        turn.beginTransaction();
     }
 
     /** Passes the turn's entries to a stage instead of the journal, and leaves the turn open until their outcome is known. */
     public void prepare(Consumer<Commit> stage) {
+        turn.advance(TurnPhase.Event.PREPARE);
         persistence.stage(turn::append, stage);
     }
 
     /** Ends a transaction that has been committed or rolled back. The task completes the receipts of its entries. */
     public void end(Runnable acknowledge) {
-        effects.setInTransaction(false);
+        turn.advance(TurnPhase.Event.RELEASE);
         turn.act();
         acknowledge.run();
-        if (effects.isHolding()) {
+        if (turn.phase().isOpen()) {
             turn.finish();
         }
         turn.replaceIfStale();
     }
 
-    /** Undoes a transaction whose prepared entries have been dropped, by reading the state again. */
-    public void abortPrepared(Throwable cause) {
-        boolean needsRestart = turn.isInstanceAbandoned()
-                || actor.actorType().mayHoldDerivedState()
-                || turn.collected().isIrreversible;
-        turn.collected().resetStack();
-        var behaviors = actor.behaviors();
-        turn.abortInstance();
-        turn.fail(cause);
-        persistence.settle();
-        if (!needsRestart) {
-            actor.reload(cause);
-        }
-        if (needsRestart || turn.wereRecreated(behaviors)) {
-            actor.replaceInstance(cause);
-        }
-    }
-
     // ---- transactions that end when their commit is queued
 
-    /** Whether {@link #abortPrepared} can still undo the prepared transaction after its turn has ended. */
+    /** Whether the prepared transaction can still be undone after its turn has ended. */
     public boolean canAbortLater() {
-        return effects.isHolding() && !turn.collected().hasActions() && !turn.collected().isIrreversible;
+        return turn.phase().isOpen() && !turn.collected().hasActions() && !turn.collected().isIrreversible;
     }
 
     /** Ends a prepared transaction before its outcome is known. Only other transactions may follow until then, because they can be aborted too. */
@@ -94,8 +75,17 @@ public final class TransactionTurns {
         return hasQueuedCommits;
     }
 
-    /** See {@link Turn#settleQueuedCommits}. */
-    void settleQueuedCommits() {
+    /** Returns whether a message must wait for {@link #settleQueuedCommits}, which is then requested. */
+    public boolean putsOff(boolean mayFollowQueued) {
+        boolean mustWait = !mayFollowQueued || persistence.writeFailure() != null;
+        if (mustWait) {
+            host.settleSoon();
+        }
+        return mustWait;
+    }
+
+    /** Blocks until the queued commits have an outcome, and undoes those that have failed. */
+    public void settleQueuedCommits() {
         hasQueuedCommits = false;
         persistence.awaitReceipts(0);
         var failure = persistence.writeFailure();
@@ -106,10 +96,10 @@ public final class TransactionTurns {
         if (turn.isInstanceAbandoned()) {
             return; // a handler has failed since, and the next instance reads the state
         } else if (failure.getCause() instanceof TransactionAbortedException aborted) {
-            abortPrepared(aborted);
+            turn.rollBack(Rollback.Cause.LATE_ABORT, aborted);
         } else {
             turn.abortInstance();
-            actor.writeRejected(failure);
+            host.writeRejected(failure);
         }
     }
 }

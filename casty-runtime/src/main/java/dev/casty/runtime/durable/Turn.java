@@ -1,24 +1,28 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.AskException;
 import dev.casty.Behavior;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.durability.ActionTarget;
+import dev.casty.runtime.actor.durability.Hook;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.origin.RepeatableTurn;
-import dev.casty.runtime.actor.send.ReadOnlyRule;
+import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
+import dev.casty.runtime.durable.Rollback.Cause;
+import dev.casty.runtime.durable.Rollback.Fact;
+import dev.casty.runtime.durable.TurnPhase.Event;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,25 +34,10 @@ import org.jspecify.annotations.Nullable;
  * in {@link DeferredEffects} until those are durable. Its actions in memory are {@link Intents}: one that ends earlier work
  * waits for the turn's end, and one that starts work registers how to undo it.
  *
- * <p>A refusal or an abort restores the fields in place, so that the timers, children and callbacks of earlier turns stay
- * valid. A failure leaves the instance to supervision, and nothing is written from it any more.
+ * <p>{@link TurnPhase} shows the steps of a turn, and {@link Rollback} decides what becomes of one that doesn't succeed. Where possible, the
+ * fields are restored in place, so that the timers, children and callbacks of earlier turns stay valid.
  */
 public final class Turn {
-    /** The kinds of action that a rollback treats differently. */
-    public enum Target {
-        /** A timer or a child, whose handle may be in a field that no rollback restores. */
-        HANDLE,
-        /** A timer for the class of the current message. A refusal leaves it, so that it doesn't end a periodic job. */
-        OWN_TIMER,
-        OTHER
-    }
-
-    /** A call into user code. */
-    @FunctionalInterface
-    public interface Hook {
-        void run() throws Throwable;
-    }
-
     /** Whether the instance's fields may be written. */
     private enum Fields {
         CURRENT,
@@ -57,8 +46,9 @@ public final class Turn {
         ABORTED
     }
 
-    private final TurnHost actor;
+    private final TurnHost host;
     private final Persistence persistence;
+    private TurnPhase phase = TurnPhase.IDLE;
     private @Nullable Intents intents;
     private Fields fields = Fields.CURRENT;
 
@@ -68,13 +58,26 @@ public final class Turn {
     /** Created on first use, because most actors take part in no transaction. */
     private @Nullable TransactionTurns transactions;
 
-    public Turn(TurnHost actor, Persistence persistence) {
-        this.actor = actor;
+    public Turn(TurnHost host, Persistence persistence) {
+        this.host = host;
         this.persistence = persistence;
     }
 
-    public TurnHost actor() {
-        return actor;
+    public TurnHost host() {
+        return host;
+    }
+
+    public SendingActor actor() {
+        return host.cell();
+    }
+
+    public TurnPhase phase() {
+        return phase;
+    }
+
+    void advance(Event event) {
+        assert phase.isOpen() == effects().isHolding() : "other threads see a different phase than " + phase;
+        phase = phase.after(event);
     }
 
     public Persistence persistence() {
@@ -86,21 +89,17 @@ public final class Turn {
     }
 
     private Policy policy() {
-        return Policy.of(actor.actorType());
-    }
-
-    private String currentName() {
-        return Descriptions.name(Objects.requireNonNull(actor.current(), "message"));
+        return Policy.of(actor().actorType());
     }
 
     /** Restores the state into an instance. If that has behaviors already, they stay, because callbacks may refer to them. */
     public void recover(Object instance) {
         var committed = persistence.recover(instance);
-        var kept = actor.behaviors();
+        var kept = host.behaviors();
         if (kept.isEmpty()
                 || !Objects.requireNonNull(persistence.state().tracker(), "state")
                         .tryToRestore(kept, committed)) {
-            actor.restoreBehaviors(committed);
+            host.restoreBehaviors(committed);
         }
         fields = Fields.CURRENT;
     }
@@ -111,28 +110,28 @@ public final class Turn {
     public Ending run(Input input) {
         boolean isHeld = isInTransaction();
         if (!isHeld) {
-            prepareIfMarked();
+            early().prepareIfMarked();
             begin();
         } else {
             persistence.wrapAssigned(null); // a start hook may have run in the same turn
         }
         // Asked first, because the work that a failing handler starts itself is undone either way.
-        boolean protectsWork = !isHeld && input.way().isRetried() && actor.hasWorkToProtect();
-        var ending = asIntended(actor.invoke(input));
+        boolean protectsWork = !isHeld && input.way().isRetried() && host.hasWorkToProtect();
+        var ending = asIntended(host.invoke(input));
         try {
-            persistence.wrapAssigned(actor.current());
-            ending = isHeld ? ending : checked(input, ending);
+            persistence.wrapAssigned(actor().current());
+            ending = isHeld ? ending : early().checked(input, ending);
             end(input, ending, protectsWork);
         } catch (Throwable e) { // from a codec, or from a @SaveState, @LoadState or @View method
             ending = new Ending.Failed(e);
-            fail(e);
+            rollBack(Cause.FAILURE, e);
         }
-        input.ended(actor, ending);
+        input.ended(actor(), ending);
         if (ending instanceof Ending.Failed(var cause)) {
             var failure = isHeld
-                    ? new ActorFailure(cause, actor.current())
-                    : new ActorFailure(cause, actor.current(), input.way().isRetried(), input.effectId());
-            actor.failed(failure, fields == Fields.CURRENT);
+                    ? new ActorFailure(cause, actor().current())
+                    : new ActorFailure(cause, actor().current(), input.way().isRetried(), input.effectId());
+            host.failed(failure, fields == Fields.CURRENT);
         }
         if (!isHeld) {
             replaceIfStale();
@@ -148,17 +147,18 @@ public final class Turn {
         } else if (cause == null || !(ending instanceof Ending.Returned)) {
             return ending;
         } else if (ending instanceof Ending.Stashed) {
-            var text = actor.path() + " must not both stash and refuse " + currentName();
+            var text = actor().path() + " must not both stash and refuse "
+                    + Descriptions.name(Objects.requireNonNull(actor().current(), "message"));
             return new Ending.Failed(new IllegalStateException(text, cause));
         }
-        return new Ending.Refused(Refusals.mark(actor.actorType(), cause, actor.events()));
+        return new Ending.Refused(Refusals.mark(actor().actorType(), cause, host.events()));
     }
 
     private void end(Input input, Ending ending, boolean protectsWork) {
         switch (ending) {
             case Ending.Returned returned -> complete(input, ending);
             case Ending.Refused(var cause) -> {
-                restore(DeclaredRefusal.unwrap(cause), true);
+                rollBack(Cause.REFUSAL, DeclaredRefusal.unwrap(cause));
                 complete(input, ending);
             }
             case Ending.Unhandled unhandled -> {
@@ -167,10 +167,10 @@ public final class Turn {
             }
             case Ending.Failed(var cause)
             when isRetriedInPlace(input, cause, protectsWork) -> {
-                restore(cause, false);
+                rollBack(Cause.RETRY, cause);
                 commit();
             }
-            case Ending.Failed(var cause) -> fail(cause);
+            case Ending.Failed(var cause) -> rollBack(Cause.FAILURE, cause);
         }
     }
 
@@ -179,11 +179,12 @@ public final class Turn {
         if (asks != null) {
             asks.complete(input, ending);
         }
-        input.complete(actor, ending);
+        input.complete(actor(), ending);
         if (!isInTransaction()) {
             commit();
-        } else if (ending instanceof Ending.Returned && actor.actorType().mayHoldDerivedState()) {
-            cantUndo(); // unlike a handler that refuses, this one can't know that it must leave those fields alone
+        } else if (ending instanceof Ending.Returned && actor().actorType().mayHoldDerivedState()) {
+            // Unlike a handler that refuses, this one can't know that it must leave those fields alone.
+            intents().cantUndo();
         }
     }
 
@@ -193,18 +194,20 @@ public final class Turn {
                 && !isInTransaction()
                 && persistence.canRestoreFields()
                 && !collected().isIrreversible
-                && (collected().failure != null || actor.skipsRestart(input.effectId()) && protectsWork);
+                && (collected().failure != null || host.skipsRestart(input.effectId()) && protectsWork);
     }
 
-    /** Runs a hook or a callback. If that throws, the caller must {@link #fail} the turn. */
+    /** Runs a hook or a callback. If that throws, the caller must roll the turn back as a failure. */
     public void run(Hook body) throws Throwable {
         begin();
         body.run();
         if (discardsEffects()) {
             // A reply that another thread sends during the hook fails too, and its caller must see a rejected write.
-            discard(Objects.requireNonNullElseGet(
-                    persistence.writeFailure(),
-                    () -> new IllegalStateException("the hook has seen fields that were rolled back")));
+            rollBack(
+                    Cause.STALE_CODE,
+                    Objects.requireNonNullElseGet(
+                            persistence.writeFailure(),
+                            () -> new IllegalStateException("the hook has seen fields that were rolled back")));
         }
         commit();
     }
@@ -226,7 +229,7 @@ public final class Turn {
         try {
             persistence.appendBookkeeping(ifCurrent(instance), writes());
         } catch (RuntimeException e) { // from a codec, or from a @SaveState method
-            actor.failed(new ActorFailure(e, null), false);
+            host.failed(new ActorFailure(e, null), false);
             return;
         }
         finish();
@@ -245,7 +248,7 @@ public final class Turn {
                 persistence.append(ifCurrent(instance), Intents.NONE);
                 finish();
             } catch (RuntimeException e) { // from a codec, or from a @SaveState method
-                actor.failed(new ActorFailure(e, null), false);
+                host.failed(new ActorFailure(e, null), false);
             }
         }
         return persistence.settle();
@@ -271,21 +274,29 @@ public final class Turn {
     /** Called after the stop hook, whose write is the last one that can include a snapshot. */
     public void afterStopHook(boolean isPassivating) {
         if (fields == Fields.CURRENT) {
-            persistence.compact(actor.instance(), isPassivating);
+            persistence.compact(host.instance(), isPassivating);
         }
     }
 
     // ---- collecting
 
     void begin() {
+        advance(Event.BEGIN);
         effects().begin();
+    }
+
+    void beginTransaction() {
+        advance(Event.HOLD);
+        effects().begin();
+        effects().beginTransaction();
     }
 
     Intents collected() {
         return intents == null ? Intents.NONE : intents;
     }
 
-    private Intents intents() {
+    /** Returns where the running turn, or else the next one, collects its actions. */
+    public Intents intents() {
         if (intents == null) {
             intents = new Intents();
         }
@@ -294,7 +305,7 @@ public final class Turn {
 
     /** Whether a handler or hook is running that may be undone. If not, its actions take effect at once. */
     public boolean isReversible() {
-        return effects().isHolding() && (persistence.canRestoreFields() || isInTransaction());
+        return phase.isOpen() && (persistence.canRestoreFields() || isInTransaction());
     }
 
     /** Whether a failure undoes the running turn's actions too. */
@@ -302,159 +313,43 @@ public final class Turn {
         return isInTransaction() || policy().undoesEveryAction();
     }
 
-    /** Defers an action until the turn has succeeded. It precedes the next message, so it doesn't wait for the journal. */
-    public void atEnd(Target target, Runnable action) {
-        intents().atEnd(target, action);
-    }
-
-    /** Returns the actions that wait for the end of the turn, in order. */
-    public Stream<Runnable> deferredActions() {
-        return collected().deferredTasks();
-    }
-
-    public void onRollback(Target target, Runnable undo) {
-        intents().onRollback(target, undo);
-    }
-
-    /** Registers how to return to the behavior stack with which the turn began. */
-    public void onBehaviorChange(Runnable undo) {
-        intents().stackReset = Objects.requireNonNullElse(collected().stackReset, undo);
-    }
-
-    /** Performs the deferred actions now, because the next one depends on them. Only a restart undoes that. */
-    public void actNow() {
-        intents().act();
-        cantUndo();
-    }
-
-    /** Notes that a rollback of this turn needs a restart. */
-    public void cantUndo() {
-        intents().isIrreversible = true;
-    }
-
-    public void stopAtEnd() {
-        intents().stops = true;
-    }
-
-    /** Makes the running handler end as if it had thrown this refusal. */
-    public void refuseAtEnd(Throwable cause) {
-        intents().refusal = cause;
-    }
-
-    /** Makes the running handler fail when it returns, which rolls it back without a restart. */
-    public void failAtEnd(Throwable cause) {
-        intents().failure = cause;
-    }
-
-    /** Deletes the state and stops the actor if the turn succeeds. */
-    public void deleteAtEnd() {
-        intents().deletes = true;
-    }
-
     public boolean isDeleting() {
         return collected().deletes;
     }
 
-    /** Erases the storage if the running turn succeeds, or else with the next one. */
-    public void eraseAtEnd(Rewrite rewrite) {
-        intents().erasure = rewrite;
-    }
-
-    /** Makes the next bookkeeping a snapshot, if it has an instance or the state is a tombstone. */
-    public void snapshotAtEnd() {
-        intents().needsSnapshot = true;
-    }
-
-    /**
-     * Notes that the running or next turn records the refusal of a message. If nothing else changes, a keyed actor without a
-     * state keeps that record as a tombstone, which expires.
-     */
-    public void recordsRefusal() {
-        intents().recordsRefusal = true;
-    }
-
     /** See {@link DeferredEffects#beforeBlocking}. */
     public void beforeBlocking() {
-        if (effects().isHolding() && discardsEffects()) {
+        if (!phase.isOpen()) {
+            return; // called from a constructor, which has not seen the state
+        } else if (discardsEffects()) {
             throw new IllegalStateException(
-                    actor.path() + " must not ask another actor in a hook that sees fields which were rolled back");
+                    actor().path() + " must not ask another actor in a hook that sees fields which were rolled back");
         }
-        effects().beforeBlocking(new BlockedHandler(changesBehindReplies()));
+        requireNoTransaction("wait for another actor");
+        if (effects().beforeBlocking(new BlockedHandler(changesBehindReplies()))) {
+            intents().hasReleasedEarly = true;
+        }
     }
 
     /** Returns the source of the uncommitted changes that a callback's reply could reveal. */
     private Supplier<byte @Nullable []> changesBehindReplies() {
         var state = persistence.state().tracker();
-        if (state == null || !effects().isHolding() || !actor.isDurable() || !actor.owesRepliesFromMemory()) {
+        if (state == null || !actor().isDurable() || !host.owesRepliesFromMemory()) {
             return () -> null;
         }
-        var instance = actor.instance();
-        var behaviors = actor.behaviors();
+        var instance = host.instance();
+        var behaviors = host.behaviors();
         return () -> state.encodeUncommitted(instance, behaviors);
     }
 
-    // ---- messages that leave before the commit; see ReadOnlyRule
-
-    public RepeatableTurn repeatable() {
-        var known = Objects.requireNonNullElseGet(collected().repeatable, () -> ReadOnlyRule.attemptOf(actor));
-        intents().repeatable = known;
-        return known;
-    }
-
-    public OnceAsks onceAsks() {
-        var known = Objects.requireNonNullElseGet(
-                collected().onceAsks, () -> new OnceAsks(actor, persistence, OnceAsks.scopeOf(actor.input())));
-        intents().onceAsks = known;
-        return known;
-    }
-
-    /** Makes the changes of a marked message distinguishable from earlier bookkeeping, and reversible. */
-    private void prepareIfMarked() {
-        var mark = actor.receivedMark();
-        if (mark != null && persistence.hasChangedParts()) {
-            commitCallbacks();
-        }
-        if (mark != null && mark.isStrict() && actor.isDurable()) {
-            persistence.keepBaselines(actor.instance());
-        }
-    }
-
-    /** Returns the handler's ending, or a failure if it has broken the rule as a sender or as a receiver. */
-    private Ending checked(Input input, Ending ending) {
-        boolean hasReturned = ending instanceof Ending.Returned;
-        var failure = input.way().isRetried() ? awaitReads(hasReturned) : hasReturned ? rejectedChange() : null;
-        if (input.way().isRetried() && policy() == Policy.V3 && OnceAsks.areStored(persistence, input)) {
-            onceAsks().attemptEnded(hasReturned && failure == null && !(ending instanceof Ending.Stashed));
-        }
-        return failure == null ? ending : new Ending.Failed(failure);
-    }
-
-    /** See {@link ReadOnlyRule#awaitReads}. */
-    public @Nullable AskException awaitReads(boolean succeeds) {
-        var attempt = collected().repeatable;
-        return attempt == null ? null : ReadOnlyRule.awaitReads(actor, attempt, succeeds);
-    }
-
-    /** Returns the exception for a change by a read-only message or its callback, or null if the turn may be committed. */
-    public @Nullable AskException rejectedChange() {
-        var mark = ReadOnlyRule.restrictionOf(actor);
-        if (mark == null || !hasChanges()) {
-            return null;
-        }
-        var field = persistence.changedField();
-        var what = field != null
-                ? field
-                : isDeleting() || collected().erasure != null ? "the state" : persistence.changedPart();
-        var advice = field == null ? "" : "If that field is only a cache or a statistic, declare it transient";
-        var rejection =
-                ReadOnlyRule.changed(actor, mark, what + " of " + actor.path() + " with " + currentName(), advice);
-        intents().failure = rejection;
-        return rejection;
+    /** Returns the checks for the messages that leave a turn before its commit. */
+    public EarlyMessages early() {
+        return new EarlyMessages(this);
     }
 
     /** Whether the handler, which must have returned, has changed the state or added a durable effect. */
     public boolean hasChanges() {
-        return actor.isDurable() && (collected().deletes || collected().erasure != null || persistence.hasChanges());
+        return actor().isDurable() && (collected().deletes || collected().erasure != null || persistence.hasChanges());
     }
 
     // ---- committing
@@ -471,12 +366,12 @@ public final class Turn {
             intents.act();
         }
         if (collected().stops) {
-            actor.requestStop();
+            host.requestStop();
         }
     }
 
     void append() {
-        persistence.append(ifCurrent(actor.instance()), writes());
+        persistence.append(ifCurrent(host.instance()), writes());
     }
 
     private @Nullable Object ifCurrent(@Nullable Object instance) {
@@ -495,11 +390,12 @@ public final class Turn {
         var done = collected();
         intents = null;
         if (done.deletes) {
-            actor.requestStop();
+            host.requestStop();
         }
         if (done.hasUndo() && policy().undoesEveryAction()) {
             effects().hold(done);
         }
+        advance(Event.FINISH); // first, because a released effect may begin the next turn
         effects().end(persistence.isLoaded());
     }
 
@@ -512,66 +408,128 @@ public final class Turn {
 
     // ---- rolling back
 
-    /** Undoes what the running handler has done so far, as after a refusal. It may go on to make new changes. */
-    public void rollBack(Throwable refusal) {
-        restore(refusal, true);
-        actor.forgetAnswer();
+    /**
+     * Undoes the running turn, or what its handler has done so far. This is the only way to do that.
+     *
+     * @param reason what the senders and receivers of the discarded effects are told
+     * @throws dev.casty.StateException if the fields can't be restored for a refusal or a retry
+     */
+    public void rollBack(Cause cause, Throwable reason) {
+        switch (cause) {
+            case REFUSAL, RETRY -> restore(cause, reason);
+            case ABORT -> abort(reason);
+            case LATE_ABORT -> reload(reason);
+            case STALE_CODE, FAILURE -> discard(cause, reason);
+        }
     }
 
-    /**
-     * Rolls the turn back in place. That creates new objects for the changed fields, and touches nothing that was derived from
-     * the old ones, such as an index in a transient field. An instance that may hold such state is replaced after the turn.
-     *
-     * @throws dev.casty.StateException if the fields can't be restored
-     */
-    private void restore(Throwable cause, boolean isRefusal) {
-        if (!actor.isDurable()) {
+    private Set<Fact> facts() {
+        var facts = EnumSet.noneOf(Fact.class);
+        addIf(facts, Fact.IN_TRANSACTION, isInTransaction());
+        addIf(facts, Fact.DERIVED_STATE, actor().actorType().mayHoldDerivedState());
+        addIf(facts, Fact.ABANDONED, isInstanceAbandoned());
+        if (intents != null) {
+            addIf(facts, Fact.HANDLE, intents.hasActionFor(ActionTarget.HANDLE));
+            addIf(facts, Fact.OWN_TIMER, intents.hasActionFor(ActionTarget.OWN_TIMER));
+            addIf(facts, Fact.IRREVERSIBLE, intents.isIrreversible);
+        }
+        return facts;
+    }
+
+    private static void addIf(Set<Fact> facts, Fact fact, boolean holds) {
+        if (holds) {
+            facts.add(fact);
+        }
+    }
+
+    /** Rolls the turn back in place, which creates new objects for the changed fields. The turn stays open. */
+    private void restore(Cause cause, Throwable reason) {
+        if (!actor().isDurable()) {
             return; // it has no committed state to return to
         }
-        boolean mayHoldDerivedState = actor.actorType().mayHoldDerivedState();
         boolean hadSwitched = collected().resetStack();
-        var behaviors = actor.behaviors();
-        boolean hadChanged = persistence.restoreFields(actor::restoreBehaviors) || hadSwitched;
-        boolean isStale = mayHoldDerivedState && hadChanged || !isRefusal && wereRecreated(behaviors);
+        var behaviors = host.behaviors();
+        boolean hadChanged = persistence.restoreFields(host::restoreBehaviors) || hadSwitched;
+        var facts = facts();
+        addIf(facts, Fact.CHANGED, hadChanged);
+        addIf(facts, Fact.NEW_BEHAVIORS, wereRecreated(behaviors));
+        var rollback = Rollback.of(cause, policy(), facts);
         if (intents != null) {
             intents.discardWrites();
-            if (hadChanged || !isRefusal || undoesEveryAction()) {
-                boolean hadHandles = intents.undoActions(isRefusal && !isInTransaction() ? Target.OWN_TIMER : null);
-                isStale |= mayHoldDerivedState && hadHandles || intents.isIrreversible;
-                intents.stops = false;
-            }
+            intents.undo(rollback.undone());
+            intents.stops &= rollback.undone() == Rollback.Actions.NONE;
         }
-        var input = actor.input();
+        var input = actor().input();
         // An earlier asker keeps waiting, unless its ReplyTo may have been in a field that isn't restored.
         Predicate<DeferredEffect> isSuperseded =
-                each -> input.isAnsweredBy(each) || each instanceof HeldReply && !mayHoldDerivedState;
-        effects().discardAndContinue(cause, isRefusal, hadChanged, isSuperseded);
+                each -> input.isAnsweredBy(each) || (each instanceof HeldReply && !facts.contains(Fact.DERIVED_STATE));
+        effects().discardAndContinue(reason, cause == Cause.REFUSAL, hadChanged, isSuperseded);
         input.rolledBack();
-        staleCause = isStale && staleCause == null ? cause : staleCause;
-    }
-
-    /** Undoes a transaction that has not been prepared. {@link TransactionTurns#end} must follow. */
-    public void rollBackTransaction(Throwable cause) {
-        if (!collected().isIrreversible && tryToRestore(cause)) {
-            finish();
-        } else {
-            fail(cause);
-            staleCause = cause;
+        if (rollback.instance() == Rollback.Instance.REPLACE && staleCause == null) {
+            staleCause = reason;
         }
     }
 
-    private boolean tryToRestore(Throwable cause) {
+    /** Undoes a transaction that has no entries. {@link TransactionTurns#end} must follow. */
+    private void abort(Throwable reason) {
+        if (!collected().isIrreversible && tryToRestore(reason)) {
+            finish();
+        } else {
+            discard(Cause.FAILURE, reason);
+            staleCause = reason;
+        }
+    }
+
+    private boolean tryToRestore(Throwable reason) {
         try {
-            restore(cause, false);
+            restore(Cause.ABORT, reason);
             return staleCause == null;
         } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
             return false;
         }
     }
 
-    /** Whether a rollback has had to replace these behaviors, so that the changes of their callbacks would be lost. */
-    boolean wereRecreated(List<Behavior> behaviors) {
-        return !behaviors.isEmpty() && actor.behaviors().stream().noneMatch(each -> each == behaviors.getFirst());
+    /** Undoes a transaction whose entries have been dropped, by reading the state again. */
+    private void reload(Throwable reason) {
+        boolean keepsInstance = Rollback.of(Cause.LATE_ABORT, policy(), facts()).instance() == Rollback.Instance.RELOAD;
+        collected().resetStack();
+        var behaviors = host.behaviors();
+        abortInstance();
+        discard(Cause.FAILURE, reason);
+        persistence.settle();
+        if (keepsInstance) {
+            host.reload(reason);
+        }
+        if (!keepsInstance || wereRecreated(behaviors)) {
+            host.replaceInstance(reason);
+        }
+    }
+
+    /** Discards everything but the changes of the fields. Outside of a transaction, a requested stop stays. */
+    private void discard(Cause cause, Throwable reason) {
+        var rollback = Rollback.of(cause, policy(), facts());
+        boolean endsTurn = rollback.instance() == Rollback.Instance.ABANDON;
+        if (endsTurn) {
+            fields = isInTransaction() ? Fields.ABORTED : fields;
+            abandonInstance();
+            staleCause = null;
+        }
+        if (intents != null) {
+            intents.undo(rollback.undone());
+            intents.stops &= !isInTransaction();
+        }
+        act();
+        intents = null;
+        persistence.state().rollBack();
+        effects().discard(reason);
+        if (endsTurn) {
+            advance(Event.FAIL);
+            effects().endFailed();
+        }
+    }
+
+    private boolean wereRecreated(List<Behavior> behaviors) {
+        return !behaviors.isEmpty() && host.behaviors().stream().noneMatch(each -> each == behaviors.getFirst());
     }
 
     void replaceIfStale() {
@@ -579,12 +537,12 @@ public final class Turn {
         if (cause != null) {
             staleCause = null;
             abandonInstance();
-            actor.replaceInstance(cause);
+            host.replaceInstance(cause);
         }
     }
 
     /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
-    public void abandonInstance() {
+    private void abandonInstance() {
         fields = fields == Fields.CURRENT ? Fields.ROLLED_BACK : fields;
     }
 
@@ -597,32 +555,18 @@ public final class Turn {
         return fields != Fields.CURRENT;
     }
 
-    /** Discards the running turn, if there is one. Its changes to the fields are discarded with the instance. */
-    public void fail(Throwable cause) {
-        fields = isInTransaction() ? Fields.ABORTED : fields;
-        abandonInstance();
-        staleCause = null;
-        discard(cause);
-        effects().endFailed();
-        effects().setInTransaction(false);
-    }
-
-    /** Discards the effects of the running turn, which continues. Outside of a transaction, a requested stop stays. */
-    public void discard(Throwable cause) {
-        if (intents != null && undoesEveryAction()) {
-            intents.undoActions(null);
-            intents.stops &= !isInTransaction();
-        }
-        act();
-        intents = null;
-        persistence.state().rollBack();
-        effects().discard(cause);
-    }
-
     // ---- transactions
 
-    public boolean isInTransaction() {
-        return effects().isInTransaction();
+    private boolean isInTransaction() {
+        return phase.isInTransaction();
+    }
+
+    /** Throws if a transaction holds the actor. The action completes "a handler must not". */
+    public void requireNoTransaction(String action) {
+        if (isInTransaction()) {
+            throw new IllegalStateException(
+                    actor().path() + " was asked in a transaction, where a handler must not " + action);
+        }
     }
 
     public TransactionTurns transactions() {
@@ -632,23 +576,8 @@ public final class Turn {
         return transactions;
     }
 
+    /** Whether earlier transactions have ended without an outcome. That is no phase, because the next one may be running. */
     public boolean hasQueuedCommits() {
         return transactions != null && transactions.hasQueuedCommits();
-    }
-
-    /** Returns whether a message must wait for {@link #settleQueuedCommits}, which is then requested. */
-    public boolean putsOff(boolean mayFollowQueued) {
-        boolean mustWait = !mayFollowQueued || persistence.writeFailure() != null;
-        if (mustWait) {
-            actor.settleSoon();
-        }
-        return mustWait;
-    }
-
-    /** Blocks until the queued commits have an outcome, and undoes those that have failed. */
-    public void settleQueuedCommits() {
-        if (hasQueuedCommits()) {
-            transactions().settleQueuedCommits();
-        }
     }
 }

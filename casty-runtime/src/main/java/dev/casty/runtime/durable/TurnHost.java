@@ -9,9 +9,9 @@ import dev.casty.spi.Restored;
 import java.util.List;
 
 /** The view of a durable actor that its {@link Turn} needs. Confined to the actor's thread. */
-public interface TurnHost extends PersistentActor, SendingActor {
-    @Override
-    String path();
+public interface TurnHost extends PersistentActor {
+    /** Returns the actor as the sender and receiver of messages. */
+    SendingActor cell();
 
     EventBus events();
 

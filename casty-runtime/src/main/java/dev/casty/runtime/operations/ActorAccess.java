@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and repairs the effects of one actor: in its turn if it is in memory, and otherwise in its stored state, without
+ * Lists and repairs the effects of one actor: on its thread if it is in memory, and otherwise in its stored state, without
  * activating it. Thread-safe.
  */
 record ActorAccess(

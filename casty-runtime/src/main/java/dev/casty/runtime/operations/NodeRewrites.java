@@ -122,7 +122,7 @@ record NodeRewrites(ActorAccess actors) {
             var target = GeneratedRef.of(key.ref(actors.environment().system(), name))
                     .target();
             ((ActorEndpoint) target).deliver(new Barrier(() -> started.complete(true)));
-            return started.thenCompose(any -> activeCell(path)); // in the same turn, or the actor may be evicted
+            return started.thenCompose(any -> activeCell(path)); // in the same task, or the actor may be evicted
         }
         return actors.states()
                 .activate(path, key == null ? null : key.spec(name))

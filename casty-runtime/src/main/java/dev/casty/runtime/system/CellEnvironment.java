@@ -6,6 +6,7 @@ import dev.casty.Provisions;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.ActorHost;
@@ -15,9 +16,10 @@ import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.Drain;
+import dev.casty.runtime.cell.DurableActor;
 import dev.casty.runtime.cell.Environment;
-import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.cell.budget.HeapShare;
@@ -209,6 +211,11 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
+    public @Nullable Durability durabilityFor(Cell cell) {
+        return DurableActor.create(cell);
+    }
+
+    @Override
     public ReceiverLocator receivers() {
         return new LocalReceivers(this);
     }
@@ -320,7 +327,7 @@ final class CellEnvironment implements Environment {
     }
 
     private void withAllEffects(Consumer<ActorEffects> action) {
-        new ActorTree(actors).visitAll((actor, parent) -> actor.withEffects(action));
+        new ActorTree(actors).visitAll((actor, parent) -> CellRepairs.withEffects(actor, action));
     }
 
     @Override

@@ -207,7 +207,7 @@ final class SystemInspector implements Inspector {
         // Other journals allow only one thread at a time per key, so read on the actor's thread.
         var read = new CompletableFuture<Stored>();
         var timeout = platform.scheduler().schedule(RESPONSE_TIMEOUT_NANOS, () -> read.complete(EMPTY));
-        actor.runInTurn(() -> {
+        actor.runBetweenMessages(() -> {
             timeout.cancel();
             if (!read.isDone()) {
                 Completions.forward(journal.readAsync(path), read);

@@ -23,14 +23,14 @@ class CallDepthTest {
     private final LocalSystem system = ManualSystems.start("depth", dispatcher, () -> 1);
 
     @Test
-    void theCallsBetweenTwoTurnsCanAllBeInlined() {
+    void theCallsBetweenTwoBatchesCanAllBeInlined() {
         var next = system.actor(Script.spec(Script::new));
         var first = system.actor(Script.spec(Script::new));
         dispatcher.runAll();
         var calls = new ArrayList<List<String>>();
 
         first.run((self, context) -> {
-            dispatcher.onExecute(() -> calls.add(callsOfTurn()));
+            dispatcher.onExecute(() -> calls.add(callsOfBatch()));
             next.run((other, its) -> null);
             return null;
         });
@@ -41,17 +41,17 @@ class CallDepthTest {
                 .satisfies(all -> assertThat(all).hasSizeLessThanOrEqualTo(MAX_INLINE_LEVEL - WORKER_LOOKUP_DEPTH));
     }
 
-    /** Returns the frames between the turn and the dispatcher's method, innermost first. */
-    private static List<String> callsOfTurn() {
+    /** Returns the frames between the batch and the dispatcher's method, innermost first. */
+    private static List<String> callsOfBatch() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.dropWhile(
                                 frame -> !frame.getClassName().equals(ManualDispatcher.class.getName()))
-                        .takeWhile(frame -> !isTurn(frame))
+                        .takeWhile(frame -> !isBatch(frame))
                         .map(StackFrame::toString)
                         .toList());
     }
 
-    private static boolean isTurn(StackFrame frame) {
+    private static boolean isBatch(StackFrame frame) {
         return frame.getClassName().equals(ScheduledCell.class.getName())
                 && frame.getMethodName().equals("run");
     }

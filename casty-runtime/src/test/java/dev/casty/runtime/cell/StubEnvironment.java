@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
@@ -125,5 +126,10 @@ abstract class StubEnvironment implements Environment {
     @Override
     public void drain(Collection<Cell> actors, Runnable done) {
         done.run();
+    }
+
+    @Override
+    public @Nullable Durability durabilityFor(Cell cell) {
+        return null;
     }
 }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** A lookup that has missed a row must never make its request look new. */
 class RequestLookupsTest {
+    private final StubActor actor = new StubActor();
     private final Map<String, RequestRow> table = new HashMap<>();
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appender =
-            new JournalAppender(new StubActor(), "/account", journal, new ManualDispatcher(), null);
-    private final DeferredEffects effects = new DeferredEffects(appender);
-    private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender, effects);
+            new JournalAppender(actor, "/account", journal, new ManualDispatcher(), null);
+    private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender);
 
     @BeforeEach
     void activate() {
@@ -93,7 +93,7 @@ class RequestLookupsTest {
 
     @Test
     void aTransactionsSecondAskDoesNotForgetTheIdOfItsFirst() {
-        effects.setInTransaction(true);
+        actor.isInTransaction = true;
         lookups.added("a");
 
         rowOf(queue("a;ask=1"));

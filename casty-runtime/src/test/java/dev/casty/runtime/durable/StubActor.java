@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An actor that does nothing. */
 final class StubActor implements PersistentActor {
+    boolean isInTransaction;
+
     @Override
     public String messageName() {
         return "";
@@ -53,6 +55,11 @@ final class StubActor implements PersistentActor {
 
     @Override
     public void writeRejected(@Nullable JournalException cause) {}
+
+    @Override
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
 
     @Override
     public String storedPath() {

@@ -23,7 +23,7 @@ class StopCostTest extends DurableFixture {
         system.close();
 
         assertThat(GeneratedRef.of(account).target())
-                .extracting("cold.persistence", InstanceOfAssertFactories.type(Persistence.class))
+                .extracting("cold.durability.turn.persistence", InstanceOfAssertFactories.type(Persistence.class))
                 .extracting("staleInstanceGuard")
                 .isNull();
     }

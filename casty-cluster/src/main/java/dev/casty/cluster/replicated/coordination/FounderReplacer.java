@@ -255,7 +255,7 @@ public final class FounderReplacer {
         return candidate(voters) != null;
     }
 
-    /** Skips leaving nodes, which run a {@link SeatHandover} instead. */
+    /** Skips leaving nodes, which run a {@link SeatTransfer} instead. */
     private boolean isFirst(VoterConfig voters) {
         return voters.voters().stream()
                 .filter(this::stays)
@@ -290,10 +290,10 @@ public final class FounderReplacer {
         return peer != null && configured.addresses().contains(peer.address());
     }
 
-    /** Ends this node's periodic repairs, and starts its {@link SeatHandover}. */
+    /** Ends this node's periodic repairs, and starts its {@link SeatTransfer}. */
     public void handOverSeat(Runnable onDone) {
         leaving = true;
-        new SeatHandover(self, this, authority, storages, onDone).attempt();
+        new SeatTransfer(self, this, authority, storages, onDone).attempt();
     }
 
     /** Runs a task after a short pause, with a fresh roster if it can be read, unless the node has stopped by then. */

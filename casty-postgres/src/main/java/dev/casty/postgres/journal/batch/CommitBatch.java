@@ -2,8 +2,8 @@ package dev.casty.postgres.journal.batch;
 
 import dev.casty.journal.Claim;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.host.SequenceConflictException;
 import dev.casty.runtime.storage.commit.CommitEntry;
-import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -17,6 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record HeldReply(
         Ask ask, @Nullable Object outcome, @Nullable Throwable refusal) implements DeferredEffect {
+    public static final String LOST_CHANGE =
+            "a callback modified fields of an instance that was restarted, stopped or rolled back, so the changes are"
+                    + " lost. Use ctx.pipeToSelf(...), send a message to self, and modify the fields in its handler";
+
+    /** Fails a reply that may depend on a lost change. */
+    public static void refuseForLostChange(DeferredEffect reply) {
+        reply.refuse("its reply may depend on a lost change", new IllegalStateException(LOST_CHANGE));
+    }
+
     private static final Object LATER = new Object();
 
     public static HeldReply of(Ask ask, @Nullable Object reply) {

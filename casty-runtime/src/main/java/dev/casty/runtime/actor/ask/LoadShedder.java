@@ -44,7 +44,7 @@ public final class LoadShedder {
 
     /** Whether callers of this class expect that any ask may be rejected because of overload. */
     public static boolean mayReject(@Nullable ActorType<?, ?> type) {
-        return type != null && type.durable() && Policy.isStrict(type);
+        return type != null && Policy.of(type).shedsLoad();
     }
 
     /** Fails an ask that is about to reach its handler if it is too late, and returns whether it was. */

@@ -219,4 +219,20 @@ public final class Stash {
         }
         return unstashed;
     }
+
+    /** A call of {@code unstash} or {@code unstashAll}, which a turn defers until its end. */
+    public record Unstash(Stash stash, boolean isForAll) implements Runnable {
+        @Override
+        public void run() {
+            if (isForAll) {
+                stash.unstashAll();
+            } else {
+                stash.unstashOne();
+            }
+        }
+
+        public long maxMessages() {
+            return isForAll ? Integer.MAX_VALUE : 1;
+        }
+    }
 }

@@ -37,10 +37,10 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Whether the actor has stopped permanently. */
     boolean isStopped();
 
-    /** Whether the calling thread is running a turn of this actor. */
+    /** Whether the calling thread is running this actor. */
     boolean isOnOwnThread();
 
-    /** Whether the actor is not running a turn, and has handled or forwarded everything in its mailbox. */
+    /** Whether the actor is not running, and has handled or forwarded everything in its mailbox. */
     boolean isIdle();
 
     /** Whether the actor was passivated. A message to its {@link ForwardingAddress} reactivates it. */

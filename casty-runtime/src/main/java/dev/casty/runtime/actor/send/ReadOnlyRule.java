@@ -60,7 +60,7 @@ public final class ReadOnlyRule {
             return passOn(system, OriginMark.ofCallback(), receiver, element);
         }
         // The sends of a non-durable actor leave at once, and it has no commit that could wait for them.
-        boolean leavesEarly = !sender.isHolding() && Policy.isStrict(sender.actorType());
+        boolean leavesEarly = !sender.isHolding() && Policy.enforcesReadOnlyRule(sender.actorType());
         return sender.input().way().isRetried() && !leavesEarly ? element : mark(sender, receiver, element, false);
     }
 
@@ -91,7 +91,7 @@ public final class ReadOnlyRule {
     /** Whether a held message is for its own sender, which can't handle it before the commit anyway. */
     static boolean awaitsCommit(ActorEndpoint receiver) {
         return Runner.currentTask() instanceof SendingActor sender
-                && Policy.isStrict(sender.actorType())
+                && Policy.enforcesReadOnlyRule(sender.actorType())
                 && sender.input().way().isRetried()
                 && sender.path().equals(receiver.path());
     }
@@ -121,13 +121,14 @@ public final class ReadOnlyRule {
         } else if (element instanceof Ask && (!receiver.isDurable() || Services.areProvidedTo(receiver))) {
             sender.input().askedOutside();
         }
-        var origin = new OriginMark(turnOf(sender), isAwaited && Policy.isStrict(sender.actorType()), 0);
+        var origin = new OriginMark(turnOf(sender), isAwaited && Policy.enforcesReadOnlyRule(sender.actorType()), 0);
         return passOn(sender.environment(), origin, receiver, element);
     }
 
     /** Fails a saga's undo before it changes an actor on a guess. A call is refused, which makes its saga wait for an operator. */
     private static void rejectIfGuess(SendingActor sender, String changed) {
-        if (sender.input() instanceof DeliveredMessage undo && undo.origin() instanceof OriginMark mark) {
+        var mark = sender.input() instanceof DeliveredMessage delivered ? delivered.origin() : null;
+        if (mark != null && sender.input() instanceof DeliveredMessage undo) {
             var rejection = OutcomeCodec.encodeViolation(sender.path() + " would change " + changed
                     + " to undo a step of " + mark.turn().path() + " that may not have happened");
             if (undo.tag() != null) {
@@ -235,7 +236,7 @@ public final class ReadOnlyRule {
                     .hazards()
                     .report(sender.actorType().actorClass(), FORGOTTEN_ATTEMPT, occurrence);
         }
-        if (Policy.isStrict(sender.actorType())) {
+        if (Policy.rejectsLateRetries(sender.actorType())) {
             return ageMillis;
         }
         if (type != null && ageMillis >= type.requestRetention().toMillis()) {

@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.send;
 
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RetryingRequest;
+import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.turn.Receiver;
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The actor whose code sends a message, as the {@link ReadOnlyRule} sees it. Confined to the actor's thread. */
 public interface SendingActor extends Receiver {
     SenderSystem environment();
+
+    /** Returns null unless the actor has a journal. Thread-safe. */
+    @Nullable
+    Durability durability();
 
     /** Returns the mark of the current message or callback, or null. */
     @Nullable

@@ -17,7 +17,7 @@ package dev.casty.runtime.actor.supervision;
  * }</pre>
  *
  * <p>Messages are handled only in {@code RUNNING}. System messages, including a stop, are handled in every state. No
- * transition blocks: a step that depends on another actor or on time ends the turn, and a system message continues it.
+ * transition blocks: a step that depends on another actor or on time ends the batch, and a system message continues it.
  */
 public enum CellState {
     STARTING,

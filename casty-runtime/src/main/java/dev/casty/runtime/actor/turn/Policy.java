@@ -8,14 +8,48 @@ public enum Policy {
     V2,
     V3;
 
-    /** Except for {@link #isStrict}, the defaults concern only durable actors. */
+    /** Returns the rules of a durable class. Those that concern other classes too are static methods. */
     public static Policy of(ActorType<?, ?> type) {
-        return !type.hasLosslessDefaults() ? V1 : isStrict(type) ? V3 : V2;
+        return !type.hasLosslessDefaults() ? V1 : hasVersion3(type) ? V3 : V2;
     }
 
-    /** Whether a repeatable turn may change other actors only exactly once. Otherwise a violation is only reported. */
-    public static boolean isStrict(ActorType<?, ?> type) {
+    private static boolean hasVersion3(ActorType<?, ?> type) {
         return type.defaults() >= 3;
+    }
+
+    // ---- since version 3
+
+    /** Whether a repeatable handler may change other actors only exactly once. Otherwise a violation is only reported. */
+    public static boolean enforcesReadOnlyRule(ActorType<?, ?> type) {
+        return hasVersion3(type);
+    }
+
+    /** Whether a handler's {@code once} request is rejected if its receiver may have forgotten an earlier attempt. */
+    public static boolean rejectsLateRetries(ActorType<?, ?> type) {
+        return hasVersion3(type);
+    }
+
+    /** Whether the {@code once} requests of a repeatable handler are stored before they leave, rather than kept in memory. */
+    public boolean storesOnceAsks() {
+        return this == V3;
+    }
+
+    /** Whether a rollback of a repeatable handler cancels all of its callbacks, which a retry would register again. */
+    public boolean cancelsCallbacksOfRetries() {
+        return this == V3;
+    }
+
+    /** Whether an overloaded actor may reject an ask or a transaction that it would handle too late. */
+    public boolean shedsLoad() {
+        return this == V3;
+    }
+
+    /**
+     * Whether a transaction may run behind commits that are only queued, and fail with them. With older defaults, its caller
+     * may not expect to retry, and its block may read the participants' stored states in another way.
+     */
+    public boolean followsQueuedCommits() {
+        return this == V3;
     }
 
     /** Whether a saga waits, for a call or for an operator, where it would otherwise guess and report that. */
@@ -30,6 +64,8 @@ public enum Policy {
     public boolean rollsBackFailedStages() {
         return this == V3;
     }
+
+    // ---- since version 2
 
     /** Whether a refusal without an exception, such as {@code ctx.refuse}, rolls its handler back too. */
     public boolean rollsBackEveryRefusal() {

@@ -6,12 +6,12 @@ import dev.casty.Supervision;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.durable.Persistence;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +47,15 @@ public final class Reactivation {
          */
         POSTPONE_START
     }
+
+    /**
+     * What the journal has for the actor.
+     *
+     * @param isBlank whether the actor has written nothing. The cluster's record of its spec may be stored nonetheless
+     * @param hasEnded whether it is a tombstone without messages for another incarnation
+     * @param hasHistory whether it has ever had an entry, which a journal remembers for a while after a deletion
+     */
+    public record Found(boolean isBlank, boolean isStored, boolean hasEnded, boolean hasHistory) {}
 
     private final ActorSpec<?> spec;
     private final boolean isPlaceholder;
@@ -91,29 +100,20 @@ public final class Reactivation {
     }
 
     /** Reads the state, and returns whether the cell stays without an instance. Runs on the actor's thread. */
-    public boolean staysDormant(@Nullable Persistence persistence) {
+    public boolean staysDormant(@Nullable Supplier<Found> state) {
         var before = stage.get();
         if (before == Stage.STARTED || before == Stage.ADOPTED) {
             return false;
         }
         boolean starts = !isPlaceholder;
-        if (persistence != null && spec.durable()) {
-            persistence.recovery().load();
-            if (withoutState == WithoutState.POSTPONE_START && isBlank(persistence)) {
+        if (state != null && spec.durable()) {
+            var found = state.get();
+            if (withoutState == WithoutState.POSTPONE_START && found.isBlank()) {
                 return stage.compareAndSet(before, Stage.POSTPONED);
             }
-            starts &= persistence.isStored() ? startsFromState(persistence) : startsWithoutState(persistence);
+            starts &= found.isStored() ? !found.hasEnded() : startsWithoutState(found);
         }
         return stage.compareAndSet(before, starts ? Stage.STARTED : Stage.DORMANT) && !starts;
-    }
-
-    private static boolean startsFromState(Persistence persistence) {
-        return !persistence.isTombstone() || persistence.state().parts().hasStashedMessages();
-    }
-
-    /** The cluster's record of a spec counts as stored, although the actor has written nothing. */
-    private static boolean isBlank(Persistence persistence) {
-        return !persistence.exists() && persistence.state().partsIfAny() == null;
     }
 
     /** Whether the cell is dormant only because it might have been activated for a query. */
@@ -131,11 +131,10 @@ public final class Reactivation {
         return isPostponed() && !isStartCanceled;
     }
 
-    /** A journal remembers the sequence number of a deleted key for a while. */
-    private boolean startsWithoutState(Persistence persistence) {
+    private boolean startsWithoutState(Found found) {
         return withoutState == WithoutState.START
                 || withoutState == WithoutState.POSTPONE_START
-                || withoutState == WithoutState.START_UNLESS_DELETED && persistence.lastChange() == 0;
+                || withoutState == WithoutState.START_UNLESS_DELETED && !found.hasHistory();
     }
 
     /** Forgets the decision to start, because another process has changed the state. */

@@ -270,7 +270,7 @@ public final class ActorEffects {
     /** Makes the running handler end with an erasure. */
     public Erasure eraseAtEnd() {
         var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
-        activation.turn.eraseAtEnd(erasure);
+        activation.turn.intents().eraseAtEnd(erasure);
         if (sender != null && activation.bookkeeping.isPatient()) {
             sender.closeDeferredSoon();
         }

@@ -142,7 +142,7 @@ final class OnceAdmission {
 
     private Object hasChanged(StoredReply reply) {
         return switch (reply.state()) {
-            case DONE -> !reply.reason().equals(StoredReply.UNCHANGED.reason());
+            case DONE -> !reply.isUnchanged();
             case REFUSED ->
                 reply.isRefusalAfterRequest()
                         ? receiver.noReply(CallSignal.FENCE, "it has made a request of its own")

@@ -66,7 +66,7 @@ final class ReplyAnnouncer {
     /** Announces a reply when the current change is durable. */
     void announceAfterCommit(String key) {
         activation.storeSpec();
-        activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> announce(key))));
+        activation.hold(DeferredEffect.of(() -> activation.runBetweenMessages(() -> announce(key))));
     }
 
     private void announce(String key) {

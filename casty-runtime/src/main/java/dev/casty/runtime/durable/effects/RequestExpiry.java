@@ -176,7 +176,7 @@ final class RequestExpiry {
         boolean hasExpired = table.removeExpired(clock.earliestMillis());
         boolean isStale = table.staleUntilMillis(graceMillis()) <= activation.wallMillis();
         if (isStale) {
-            activation.turn.snapshotAtEnd();
+            activation.turn.intents().snapshotAtEnd();
         }
         if (isSwept || hasExpired || isStale) {
             activation.write();

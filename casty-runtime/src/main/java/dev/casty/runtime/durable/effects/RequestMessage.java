@@ -239,13 +239,14 @@ public final class RequestMessage extends ReceivedEffect {
 
     @Override
     public void complete(Receiver actor, Ending ending) {
-        boolean abortsTransaction = ending instanceof Ending.Unanswered && activation.turn.isInTransaction();
+        boolean abortsTransaction =
+                ending instanceof Ending.Unanswered && activation.turn.phase().isInTransaction();
         if (abortsTransaction) {
             ask.complete(actor, ending);
         } else if (!(ending instanceof Ending.Stashed || ending instanceof Ending.Unhandled)) {
             answer = answer == null && stamp == 0 ? answerFor(ending) : answer;
             if (answer != null && answer.failure() != null) {
-                activation.turn.recordsRefusal();
+                activation.turn.intents().recordsRefusal();
             }
             store(answer);
         }

@@ -4,6 +4,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.HeldReply;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
@@ -16,7 +17,6 @@ import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.actor.turn.RequestOutcome;
-import dev.casty.runtime.durable.StaleInstanceGuard;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectHost;
@@ -361,7 +361,7 @@ final class RequestReceiver {
 
     /** Thread-safe. */
     void stageEnded(long stamp) {
-        activation.runInTurn(() -> runningStages.remove(stamp));
+        activation.runBetweenMessages(() -> runningStages.remove(stamp));
     }
 
     /** Outside the actor's handlers, a reply gets a journal entry of its own. Thread-safe. */
@@ -372,7 +372,8 @@ final class RequestReceiver {
             return;
         }
 
-        var effect = DeferredEffect.of(() -> activation.host.runInTurn(true, () -> answerInTurn(request, answer)));
+        var effect =
+                DeferredEffect.of(() -> activation.host.runBetweenMessages(true, () -> answerInTurn(request, answer)));
         if (holder == null) {
             effect.release();
         } else {
@@ -381,7 +382,7 @@ final class RequestReceiver {
     }
 
     private void answerInTurn(StoredReplyTo request, Answer given) {
-        var answer = request.hasLostChange() ? none("has no reply, because " + StaleInstanceGuard.LOST_CHANGE) : given;
+        var answer = request.hasLostChange() ? none("has no reply, because " + HeldReply.LOST_CHANGE) : given;
         boolean isStored = activation.run(() -> {
             try {
                 answer(request, answer);

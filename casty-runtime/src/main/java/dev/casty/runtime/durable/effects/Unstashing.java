@@ -1,8 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
 import dev.casty.runtime.actor.behavior.Stash;
-import dev.casty.runtime.actor.mailbox.Envelope;
-import dev.casty.runtime.actor.turn.Input;
+import dev.casty.runtime.actor.durability.StashPlace;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.effects.context.InboxItem;
 import java.util.ArrayList;
@@ -17,50 +16,16 @@ import java.util.stream.Collectors;
  *
  * <p>Each kind takes its own way to the next activation. A message or an ask stays in front of the mailbox, or is forwarded
  * with it. A call or a {@code once} request does the same, as the attempt that it arrived in. A delivery is part of the
- * state, so the next activation reads it from there, and only its {@link Place} stays in line.
+ * state, so the next activation reads it from there, and only its {@link StashPlace} stays in line.
  */
 public final class Unstashing {
     private Unstashing() {}
 
-    /** A call of {@code unstash} or {@code unstashAll}, which takes effect at the end of its turn. */
-    private record Order(Stash stash, boolean isForAll) implements Runnable {
-        @Override
-        public void run() {
-            if (isForAll) {
-                stash.unstashAll();
-            } else {
-                stash.unstashOne();
-            }
-        }
-
-        long maxMessages() {
-            return isForAll ? Integer.MAX_VALUE : 1;
-        }
-    }
-
-    /** The position of a stored effect among the unstashed messages, from a stop until the next start. */
-    private static final class Place extends Envelope {
-        private final String effectId;
-
-        Place(String effectId) {
-            this.effectId = effectId;
-        }
-
-        @Override
-        public Object message() {
-            return effectId;
-        }
-    }
-
-    /** Returns the action that a turn defers for {@code unstash} or {@code unstashAll}. */
-    public static Runnable order(Stash stash, boolean isForAll) {
-        return new Order(stash, isForAll);
-    }
-
     /** Returns the effects that stay stashed if the running turn succeeds. A transaction writes before it unstashes. */
     public static Set<Object> effectsLeftIn(Stash stash, Turn turn) {
-        long unstashed = turn.deferredActions()
-                .mapToLong(each -> each instanceof Order order ? order.maxMessages() : 0)
+        long unstashed = turn.intents()
+                .deferredActions()
+                .mapToLong(each -> each instanceof Stash.Unstash order ? order.maxMessages() : 0)
                 .sum();
         return stash.setAside()
                 .skip(unstashed)
@@ -78,22 +43,9 @@ public final class Unstashing {
         }
     }
 
-    /**
-     * Puts a message that a stopped instance had unstashed in line for the next one, unless it ends with the instance.
-     *
-     * @param isStaying whether the next instance will use this stash, instead of having its messages forwarded
-     */
-    public static void keepForNextInstance(Stash stash, Object unstashed, boolean isStaying) {
-        if (unstashed instanceof InboxItem item && item.hasPlaceInStash() && isStaying) {
-            stash.addUnstashed(new Place(item.effectId()));
-        } else if (!(unstashed instanceof Input input && input.endsWithInstance())) {
-            stash.addUnstashed(unstashed);
-        }
-    }
-
     /** Moves the effects that a starting actor has read from its state to their places. They keep their stored order. */
     public static void restoreOrder(Stash stash) {
-        if (stash.elements().noneMatch(Place.class::isInstance)) {
+        if (stash.elements().noneMatch(StashPlace.class::isInstance)) {
             return;
         }
         var effects = new LinkedHashMap<String, InboxItem>();
@@ -111,8 +63,8 @@ public final class Unstashing {
     private static List<Object> merge(List<Object> others, SequencedMap<String, InboxItem> effects) {
         var merged = new ArrayList<Object>();
         for (var each : others) {
-            if (each instanceof Place place) {
-                while (effects.containsKey(place.effectId)) {
+            if (each instanceof StashPlace place) {
+                while (effects.containsKey(place.effectId())) {
                     merged.add(effects.pollFirstEntry().getValue());
                 }
             } else {

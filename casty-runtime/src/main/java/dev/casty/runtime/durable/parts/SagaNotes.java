@@ -88,20 +88,20 @@ public record SagaNotes(StateParts parts) {
         }
     }
 
-    /** Like {@link #setLedgerDespiteFailure}, for a ledger that release 4e69c452 must not ignore. */
+    /** Like {@link #setLedgerDespiteFailure}, for a ledger that Preview 4 must not ignore. */
     public void setUnsafeLedgerDespiteFailure(byte[] ledger) {
         setLedgerDespiteFailure(ledger);
         parts.requests().note(UNSAFE, Request.internal(UNSAFE, WakeTime.NEVER, StoredReply.none("")));
     }
 
-    /** Sets whether release 4e69c452 would do harm by ignoring the ledger. */
+    /** Sets whether Preview 4 would do harm by ignoring the ledger. */
     public void setUnsafeToIgnore(boolean isUnsafe) {
         if (isUnsafe != (get(UNSAFE) != null)) {
             set(UNSAFE, isUnsafe ? StoredReply.none("") : null);
         }
     }
 
-    /** Whether release 4e69c452 must refuse the state. It would give a later run the step ids of the first. */
+    /** Whether Preview 4 must refuse the state. It would give a later run the step ids of the first. */
     boolean needsMarker() {
         return get(UNSAFE) != null || run() > 1;
     }

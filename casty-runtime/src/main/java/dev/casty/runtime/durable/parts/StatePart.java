@@ -25,7 +25,7 @@ interface StatePart {
     }
 
     /**
-     * Whether the part has, or has had since its last snapshot, an element that release 5c442b65 would misread. The
+     * Whether the part has, or has had since its last snapshot, an element that Preview 3 would misread. The
      * entry then gets a marker that makes that release refuse the state. Called for every entry, so it must be cheap.
      */
     default boolean needsNewestMarker() {

@@ -102,6 +102,11 @@ public record StoredReply(State state, StoredMessage value, String reason) {
                 state, new StoredMessage(value.type(), value.signature() + AFTER_REQUEST, value.bytes()), reason);
     }
 
+    /** Whether the handler has changed nothing, which is stored in place of a reason. */
+    public boolean isUnchanged() {
+        return reason.equals(UNCHANGED.reason);
+    }
+
     public boolean isRefusalAfterRequest() {
         return state == State.REFUSED && value.signature().endsWith(AFTER_REQUEST);
     }

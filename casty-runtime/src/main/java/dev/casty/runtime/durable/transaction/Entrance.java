@@ -115,7 +115,9 @@ final class Entrance {
 
     /** Returns null unless the participant is running in this process. */
     private @Nullable CompletableFuture<?> startDirectly(ActorEndpoint participant) {
-        var lookups = participant instanceof HostedPath local && local.resolve() instanceof RequestLookups.Source actor
+        var lookups = participant instanceof HostedPath local
+                        && local.resolve() instanceof SendingActor cell
+                        && cell.durability() instanceof RequestLookups.Source actor
                 ? actor.lookupsIfRunning()
                 : null;
         return lookups == null ? null : lookups.startAhead(id);

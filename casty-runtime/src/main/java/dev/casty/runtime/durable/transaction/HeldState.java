@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Rollback;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.WatchedInstance;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -45,7 +46,7 @@ final class HeldState {
     /** The entries that the coordinator commits. This participant completes their receipts, unless its hold ends before. */
     private final List<Commit> staged = new ArrayList<>(1);
 
-    private Phase phase = Phase.ENDED;
+    private Progress progress = Progress.ENDED;
     private boolean endsWhenQueued;
 
     /** Null unless a callback of an earlier handler may change the fields during the hold. */
@@ -54,7 +55,8 @@ final class HeldState {
     /** Null once the actor has an instance. */
     private @Nullable BooleanSupplier start;
 
-    private enum Phase {
+    /** The progress of the hold, which may begin before the turn and end after it. */
+    private enum Progress {
         RUNNING,
         PREPARED,
         ENDED
@@ -77,11 +79,11 @@ final class HeldState {
     }
 
     boolean hasEnded() {
-        return phase == Phase.ENDED;
+        return progress == Progress.ENDED;
     }
 
     boolean isPrepared() {
-        return phase == Phase.PREPARED;
+        return progress == Progress.PREPARED;
     }
 
     boolean endsWhenQueued() {
@@ -96,7 +98,7 @@ final class HeldState {
     @Nullable
     Failed begin() {
         var failure = start == null ? beginTurn() : null;
-        phase = failure == null ? Phase.RUNNING : Phase.ENDED;
+        progress = failure == null ? Progress.RUNNING : Progress.ENDED;
         return failure;
     }
 
@@ -110,7 +112,7 @@ final class HeldState {
             return unavailable(e);
         }
         turn.transactions().begin();
-        watched = turn.actor().owesRepliesFromMemory()
+        watched = turn.host().owesRepliesFromMemory()
                 ? persistence.staleInstanceGuard().watch()
                 : null;
         return null;
@@ -138,7 +140,7 @@ final class HeldState {
         persistence.awaitWrites();
         var failure = persistence.settle();
         if (failure != null) {
-            turn.actor().failed(new ActorFailure(failure, null), false);
+            turn.host().failed(new ActorFailure(failure, null), false);
             throw failure;
         }
         persistence.awaitWrites(); // settling may have appended a snapshot
@@ -170,7 +172,7 @@ final class HeldState {
             // An earlier program may ask an actor only to lock it, and then read its stored state in another way.
             case StepResult.Replied replied ->
                 step instanceof Step.Handle
-                        && !Policy.isStrict(turn.actor().actorType())
+                        && !Policy.of(turn.actor().actorType()).followsQueuedCommits()
                         && !persistence.hasAllReceipts()
                         && !persistence.hasChangedFields();
         };
@@ -180,8 +182,8 @@ final class HeldState {
         if (step instanceof Step.End(var outcome)) {
             end(outcome);
             return StepResult.DONE;
-        } else if (phase != Phase.RUNNING) {
-            throw new AssertionError(step + " in phase " + phase);
+        } else if (progress != Progress.RUNNING) {
+            throw new AssertionError(step + " in a hold that is " + progress);
         }
         return switch (step) {
             case Step.Handle(var content) -> handle(content);
@@ -227,7 +229,7 @@ final class HeldState {
                 staged.replaceAll(each -> await(fenced.stage(each)));
             }
         }
-        phase = Phase.PREPARED;
+        progress = Progress.PREPARED;
         // A participant without entries may guard a query, for which nothing else makes the next transaction wait.
         endsWhenQueued = hasOneQueue
                 && hasEntries()
@@ -265,13 +267,13 @@ final class HeldState {
     }
 
     private void end(Step.Outcome outcome) {
-        if (phase == Phase.PREPARED && outcome == Step.Outcome.COMMITTED) {
+        if (progress == Progress.PREPARED && outcome == Step.Outcome.COMMITTED) {
             commit();
         } else if (endsWhenQueued && outcome == Step.Outcome.QUEUED) {
-            phase = Phase.ENDED;
+            progress = Progress.ENDED;
             repeatWakeTime();
             turn.transactions().endQueued();
-        } else if (phase == Phase.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
+        } else if (progress == Progress.PREPARED && outcome == Step.Outcome.UNKNOWN && hasEntries()) {
             recover();
         } else {
             abort();
@@ -279,7 +281,7 @@ final class HeldState {
     }
 
     private void commit() {
-        phase = Phase.ENDED;
+        progress = Progress.ENDED;
         turn.transactions().end(() -> {
             staged.forEach(each -> each.receipt().safe());
             repeatWakeTime();
@@ -290,7 +292,7 @@ final class HeldState {
     private void repeatWakeTime() {
         var parts = persistence.state().partsIfAny();
         if (parts != null && hasEntries()) {
-            turn.actor().wakeAt(parts.wakeMillis(), persistence.journal());
+            turn.host().wakeAt(parts.wakeMillis(), persistence.journal());
         }
     }
 
@@ -298,18 +300,18 @@ final class HeldState {
     private void recover() {
         var cause = failureOf(Step.Outcome.UNKNOWN);
         dropEntries(cause);
-        turn.fail(cause);
-        turn.actor().failed(new ActorFailure(Objects.requireNonNullElse(persistence.settle(), cause), null), false);
+        turn.rollBack(Rollback.Cause.FAILURE, cause);
+        turn.host().failed(new ActorFailure(Objects.requireNonNullElse(persistence.settle(), cause), null), false);
     }
 
     private void abort() {
-        if (phase == Phase.ENDED) {
+        if (progress == Progress.ENDED) {
             return;
         }
-        phase = Phase.ENDED;
+        progress = Progress.ENDED;
         if (hasEntries()) {
             dropEntries(failureOf(Step.Outcome.ABORTED));
-            turn.transactions().abortPrepared(aborted());
+            turn.rollBack(Rollback.Cause.LATE_ABORT, aborted());
         } else {
             rollBack();
             turn.transactions().end(() -> {});
@@ -319,31 +321,31 @@ final class HeldState {
     /** The turn is over already if a handler has failed, or if it has been rolled back to store the answers. */
     private void rollBack() {
         beforeUndoingChanges();
-        if (asks.handlersRun() > 0 && persistence.effects().isHolding()) {
-            turn.rollBackTransaction(aborted());
+        if (asks.handlersRun() > 0 && turn.phase().isOpen()) {
+            turn.rollBack(Rollback.Cause.ABORT, aborted());
         }
     }
 
     private void beforeUndoingChanges() {
         if (asks.handlersRun() > 0 && watched != null && watched.getAsBoolean()) {
-            turn.actor().failOwedReplies();
+            turn.host().failOwedReplies();
         }
     }
 
     private void dropEntries(JournalException cause) {
         beforeUndoingChanges();
-        phase = Phase.ENDED;
+        progress = Progress.ENDED;
         persistence.awaitReceipts(staged.size()); // or earlier transactions would lose their effects
         staged.forEach(each -> each.receipt().failed(cause));
     }
 
     private void fail(Throwable cause) {
         dropEntries(failureOf(Step.Outcome.ABORTED));
-        turn.fail(cause);
+        turn.rollBack(Rollback.Cause.FAILURE, cause);
         if (hasEntries()) {
             persistence.settle();
         }
-        turn.actor().failed(new ActorFailure(cause, turn.actor().current()), false);
+        turn.host().failed(new ActorFailure(cause, turn.actor().current()), false);
     }
 
     private Failed unavailable(Throwable cause) {

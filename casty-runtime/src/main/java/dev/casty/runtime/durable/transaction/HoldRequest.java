@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.durable.format.ArrayCodec;
 import dev.casty.spi.MessageCodecs;
@@ -51,7 +52,18 @@ public final class HoldRequest implements RuntimeRequest {
         return attempt.followsQueued();
     }
 
-    /** Whether a query has asked for the hold, so that the transaction may never send the actor a message. */
+    @Override
+    public void answerWithoutState(Ask ask, String path) {
+        ask.fail(new IllegalStateException(path + " must be durable to take part in a transaction"));
+    }
+
+    /** Its transaction may hold the actors that would have to make room. */
+    @Override
+    public boolean isUrgent() {
+        return true;
+    }
+
+    @Override
     public boolean isForQuery() {
         return StepFormat.isForQuery(step);
     }

@@ -37,6 +37,11 @@ public final class LookupRequest implements RuntimeRequest {
         return isStarted;
     }
 
+    @Override
+    public void answerWithoutState(Ask ask, String path) {
+        ask.complete(false);
+    }
+
     private static final class RequestCodec implements Codec<LookupRequest> {
         @Override
         public void write(Packer out, LookupRequest request) {

@@ -1,7 +1,6 @@
 package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.BlockingAsk;
-import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.TransactionObserver;
@@ -9,6 +8,7 @@ import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.send.TransactionBlock;
+import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
@@ -82,14 +82,16 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         private final Waits waits = transactions.holds().waits;
         private final List<String> paths =
                 participants.stream().map(GeneratedRef::path).toList();
-        private final boolean mayReject =
-                participants.stream().allMatch(each -> LoadShedder.mayReject(each.actorType()));
+        private final boolean mayReject = participants.stream()
+                .allMatch(each -> Policy.of(each.actorType()).shedsLoad());
+        private final boolean expectsQueuedCommits = participants.stream()
+                .allMatch(each -> Policy.of(each.actorType()).followsQueuedCommits());
 
         /**
          * Whether the transaction may wait for others, or fail with them, in more cases than its asks require. With older
          * defaults, the caller of a transaction without an id may not expect to retry it.
          */
-        private final boolean mayDependOnOthers = mayReject || !id.isEmpty();
+        private final boolean mayDependOnOthers = expectsQueuedCommits || !id.isEmpty();
 
         private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
         private final long deadlineNanos;
@@ -188,7 +190,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
         private boolean followsQueued() {
             // With older defaults, a block may rely on its own SQL to see what the participants have committed.
-            boolean mayUseOwnSql = !mayReject && transactions.hasSqlTables();
+            boolean mayUseOwnSql = !expectsQueuedCommits && transactions.hasSqlTables();
             // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
             return mayDependOnOthers
                     && !mayUseOwnSql

@@ -32,7 +32,7 @@ public final class MemoryLog implements LogStore {
     private final Set<String> purged = new TreeSet<>();
     private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final HandlerTurns turns = new HandlerTurns(this::notifyListeners);
+    private final HandlerLock turns = new HandlerLock(this::notifyListeners);
     private long lastId;
 
     private static final class Positions {

@@ -13,7 +13,7 @@ import dev.casty.runtime.durable.parts.StateParts;
 import java.util.List;
 import java.util.Objects;
 
-/** Changes a stored state as release 5c442b65 would. */
+/** Changes a stored state as Preview 3 would. */
 final class OlderRelease {
     private OlderRelease() {}
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Deploys a bank again and again under a mixed load, with kills, pauses and cancellations. The seed determines the plans
  * and the customers, but not their interleaving. Latency is printed, and not asserted.
  *
- * <p>With {@code -Dcasty.released}, a third of the deployments go from or back to release 264ef35a, whose known faults are
+ * <p>With {@code -Dcasty.released}, a third of the deployments go from or back to Preview 5, whose known faults are
  * only printed. {@code -Dcasty.deployments=REGEX} runs only the deployments of this version whose description has a match.
  */
 @Slow

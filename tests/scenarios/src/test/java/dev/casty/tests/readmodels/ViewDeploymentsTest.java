@@ -245,7 +245,7 @@ class ViewDeploymentsTest {
     void anUpgradeOfCastyAnswersFromRightRowsWhileTheyAreRewritten() throws SQLException {
         deploy(first, run -> run.apply("fill 5"));
         deploy(migrated, run -> run.apply("count Rome!"));
-        // Release 4e69c452 registers no meanings, and its fingerprint lacks the state version.
+        // Preview 4 registers no meanings, and its fingerprint lacks the state version.
         schema.execute("DELETE FROM casty_view WHERE part ~ '[#=]';"
                 + " UPDATE casty_actor SET changed_at = changed_at - interval '1 hour';"
                 + " UPDATE casty_rows_member SET version = 0, changed_at = changed_at - interval '1 hour'");
@@ -262,7 +262,7 @@ class ViewDeploymentsTest {
     void duringAnUpgradeOfCastyOnlyRowsThatDifferStopAQuery() {
         try (var old = node(first)) {
             List.of("fill 10", "count Rome").forEach(each -> first.run(old, each));
-            // Like a node of release 4e69c452, the old node registers no meanings.
+            // Like a node of Preview 4, the old node registers no meanings.
             schema.execute("""
                 CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$ BEGIN
                     RETURN CASE WHEN new.writers <@ (SELECT writers FROM casty_view WHERE part = 'upper_text')

@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.Rollback;
 import dev.casty.runtime.durable.Turn;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
@@ -126,7 +127,7 @@ public final class Activation {
     }
 
     public Surroundings surroundings() {
-        return turn.actor().surroundings();
+        return turn.host().surroundings();
     }
 
     public boolean isSaga() {
@@ -224,16 +225,16 @@ public final class Activation {
     }
 
     /** {@linkplain #run Runs} a task between two messages. Any thread. */
-    public void runInTurn(Runnable task) {
+    public void runBetweenMessages(Runnable task) {
         if (isClosed) {
-            return; // a turn would reactivate a keyed actor that has stopped
+            return; // a task would reactivate a keyed actor that has stopped
         }
-        host.runInTurn(false, () -> run(task));
+        host.runBetweenMessages(false, () -> run(task));
     }
 
-    /** Returns a callback for any thread that {@linkplain #runInTurn runs} a task with its argument. */
-    public <T> Consumer<T> inTurn(Consumer<T> task) {
-        return value -> runInTurn(() -> task.accept(value));
+    /** Returns a callback for any thread that {@linkplain #runBetweenMessages runs} a task with its argument. */
+    public <T> Consumer<T> betweenMessages(Consumer<T> task) {
+        return value -> runBetweenMessages(() -> task.accept(value));
     }
 
     private void commit() {
@@ -247,7 +248,7 @@ public final class Activation {
             compaction = compaction == null ? new RelayCompaction(this) : compaction;
             compaction.beforeCommit();
         }
-        if (persistence.effects().isHolding()) {
+        if (turn.phase().isOpen()) {
             effects.forEach(this::hold);
         } else {
             host.commit(effects);
@@ -256,6 +257,12 @@ public final class Activation {
     }
 
     // ---- the journal
+
+    /** Undoes what the running handler has done so far, as after a refusal. It may go on to make new changes, and to answer. */
+    public void undoHandler(Throwable refusal) {
+        turn.rollBack(Rollback.Cause.REFUSAL, refusal);
+        turn.host().forgetAnswer();
+    }
 
     /** Adds an effect to the running handler's change. */
     public void hold(DeferredEffect effect) {
@@ -280,12 +287,12 @@ public final class Activation {
 
     /** Makes the running task end with an entry, and runs another task when that is durable. */
     public void afterWrite(Runnable task) {
-        write(DeferredEffect.of(() -> runInTurn(task)));
+        write(DeferredEffect.of(() -> runBetweenMessages(task)));
     }
 
     /** Like {@link #write}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
     public void writeRefusal(@Nullable DeferredEffect then) {
-        turn.recordsRefusal();
+        turn.intents().recordsRefusal();
         write(then);
     }
 
@@ -379,7 +386,7 @@ public final class Activation {
     public void reportRefused(Object message, Throwable cause) {
         var reason = "its handler refused it: " + Descriptions.describe(cause);
         system.events().publishRefusedEffect(new SystemEvent.DeadLetter(path, message, reason), type().actorClass());
-        turn.recordsRefusal();
+        turn.intents().recordsRefusal();
     }
 
     /** Returns the effect that reports a dead letter. */

@@ -40,7 +40,7 @@ public final class ActivationTimer {
         int current = generation;
         dueNanos = due;
 
-        Runnable onDue = () -> activation.runInTurn(() -> fire(current));
+        Runnable onDue = () -> activation.runBetweenMessages(() -> fire(current));
         var scheduler = activation.system.scheduler();
         scheduled = isExact ? scheduler.schedule(nanos, onDue) : scheduler.scheduleApproximately(nanos, onDue);
     }

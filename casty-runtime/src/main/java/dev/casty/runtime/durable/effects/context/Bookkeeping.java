@@ -113,7 +113,7 @@ public final class Bookkeeping {
             }
             changedNanos = now;
         }
-        if (waiting != null && activation.persistence.effects().isHolding() && !hasUnwritten()) {
+        if (waiting != null && activation.turn.phase().isOpen() && !hasUnwritten()) {
             activation.hold(waiting);
             waiting = null;
         }
@@ -172,7 +172,7 @@ public final class Bookkeeping {
         if (!isCurrent) {
             var cause = new JournalException("the state of " + activation.path + " has to be read again");
             batch.refuse("its change could not be written", cause);
-        } else if (activation.persistence.effects().isHolding()) {
+        } else if (activation.turn.phase().isOpen()) {
             activation.hold(batch);
         } else {
             activation.turn.commit(null, List.of(batch));
@@ -189,7 +189,7 @@ public final class Bookkeeping {
         public void release() {
             replies.forEach(DeferredEffect::releaseOrRefuse);
             if (!tasks.isEmpty()) {
-                activation.runInTurn(() -> tasks.forEach(Runnable::run));
+                activation.runBetweenMessages(() -> tasks.forEach(Runnable::run));
             }
         }
 

@@ -67,7 +67,7 @@ public interface EffectHost {
      *
      * @param isForCaller whether its result exists only in this process, so that the activation has to resume for it
      */
-    void runInTurn(boolean isForCaller, Runnable task);
+    void runBetweenMessages(boolean isForCaller, Runnable task);
 
     /** Enqueues a message ahead of those in the mailbox. A restart discards it. */
     void enqueueFirst(InboxItem message);

@@ -167,6 +167,6 @@ public final class Inbox {
         activation.failures.clear(item.subject().key());
         remove(item.source);
         item.giveUp(cause, attempts);
-        activation.runInTurn(this::resume);
+        activation.runBetweenMessages(this::resume);
     }
 }

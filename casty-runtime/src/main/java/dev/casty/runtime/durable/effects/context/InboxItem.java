@@ -1,18 +1,18 @@
 package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.durability.StashPlace;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Ending;
-import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.Way;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A stored message on its way through its handler. Its source says how to decode, consume and give up the message. */
-public abstract class InboxItem extends Envelope implements Input {
+public abstract class InboxItem extends Envelope implements StashPlace.Stored {
     protected final Activation activation;
     final Object source;
 

@@ -27,14 +27,14 @@ final class RelayCompaction {
     void beforeCommit() {
         var persistence = activation.persistence;
         if (persistence.storedBytes() <= MAX_IMMEDIATE_BYTES) {
-            activation.turn.snapshotAtEnd();
+            activation.turn.intents().snapshotAtEnd();
         } else {
             timer.setWithin(MIN_DELAY_NANOS + NANOS_PER_BYTE * persistence.storedBytes());
         }
     }
 
     private void compact() {
-        activation.turn.snapshotAtEnd();
+        activation.turn.intents().snapshotAtEnd();
         activation.host.commit(List.of());
     }
 }

@@ -64,7 +64,7 @@ public final class SystemEffects {
             new PendingRequests(Runtime.getRuntime().maxMemory() / 4);
 
     /** The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes. */
-    public final HandoverCache<CompletableFuture<AttemptOutcome>> attemptsInFlight;
+    public final SuccessorCache<CompletableFuture<AttemptOutcome>> attemptsInFlight;
 
     /** Distinguishes this system from those that have run an actor before. */
     final long processId;
@@ -101,7 +101,7 @@ public final class SystemEffects {
         shedder = new LoadShedder(platform.clock());
         registry = new FailureRegistry(platform, events);
         waitingSagas = new WaitingSagas(platform.clock());
-        attemptsInFlight = new HandoverCache<>(platform.clock());
+        attemptsInFlight = new SuccessorCache<>(platform.clock());
         holdCheck = wakeControl.isOpen()
                 ? () -> {}
                 : platform.scheduler().schedule(MAX_SILENT_HOLD.toNanos(), this::warnOfHold);

@@ -194,7 +194,7 @@ public final class Erasure implements Rewrite {
         if (pending.isDue()) {
             new Erasure(activation, () -> {}).eraseDeadLetters(pending::includes);
             pending.advance();
-            activation.turn.snapshotAtEnd();
+            activation.turn.intents().snapshotAtEnd();
             activation.write();
         }
     }
@@ -214,7 +214,7 @@ public final class Erasure implements Rewrite {
                 erasure.eraseDeadLetters(sequence, any -> true);
                 sequence.rewriteLastConfirmed(each -> erasure.messages.deadLetter(each, receiver.actorType()));
                 sequence.pending().forEach(each -> pending.add(each.message()));
-                relay.turn.snapshotAtEnd();
+                relay.turn.intents().snapshotAtEnd();
             }
         }
         pending.removeIf(each -> !SensitiveComponents.areIn(each.bytes(), each.signature()));

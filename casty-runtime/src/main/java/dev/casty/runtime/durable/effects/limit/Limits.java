@@ -5,6 +5,7 @@ import dev.casty.Health;
 import dev.casty.LimitOverride;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.Permits;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Platform;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The limits that this node's handlers have used. Thread-safe. */
-public final class Limits {
+public final class Limits implements Permits {
     private static final Measure WAITING = Measure.level(
             "casty.limit.waiting",
             "messages",
@@ -58,7 +59,7 @@ public final class Limits {
         LimitOverrides.flawOf(override, types).ifPresent(flaw -> events.warn(Limits.class, flaw));
     }
 
-    /** Runs a delivery's handler if it has a permit, and otherwise puts the delivery back into the mailbox once it has one. */
+    @Override
     public void run(LimitSettings limit, DeliveredMessage delivered, Runnable handler) {
         var queue = queueOf(limit);
         if (queue.begin(delivered)) {
@@ -70,7 +71,7 @@ public final class Limits {
         }
     }
 
-    /** Warns, once for each limit, of a plain message or an ask that reaches its handler without a permit. */
+    @Override
     public void warnIfBypassed(ActorType<?, ?> type, ActorEndpoint receiver, Object element) {
         boolean isDirect = element instanceof Ask ask
                 ? ask.delivery() == null
@@ -87,7 +88,7 @@ public final class Limits {
         }
     }
 
-    /** Removes a delivery that needs no permit from its limit's queue. */
+    @Override
     public void withdraw(LimitSettings limit, DeliveredMessage delivered) {
         if (!delivered.isClosing()) {
             queueOf(limit).withdraw(delivered);

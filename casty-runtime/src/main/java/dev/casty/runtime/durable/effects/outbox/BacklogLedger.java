@@ -65,7 +65,7 @@ final class BacklogLedger implements DeliveryBacklog {
         if (idleWeight > limit) {
             idleWeight = 0;
             closings++;
-            activation.runInTurn(closeIdle);
+            activation.runBetweenMessages(closeIdle);
         }
     }
 

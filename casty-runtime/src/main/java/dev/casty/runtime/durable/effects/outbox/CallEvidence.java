@@ -79,27 +79,29 @@ public record CallEvidence(Activation activation) {
     }
 
     /** Versions 1 and 2 of the defaults doubt only the attempts of a receiver that is not durable. */
-    private Evidence of(Call call, ActorType<?, ?> receiver, Object message, boolean isStrict) {
+    private Evidence of(Call call, ActorType<?, ?> receiver, Object message, boolean waitsInDoubt) {
         var reply = call.reply();
         var answer = switch (reply.state()) {
             case DONE -> Answer.HANDLED;
             // The other saga may have completed, and have been deleted since.
             case REFUSED ->
-                isStrict && OutcomeCodec.isExpiredResult(message, reply.reason()) ? Answer.MISSING : Answer.REJECTED;
+                waitsInDoubt && OutcomeCodec.isExpiredResult(message, reply.reason())
+                        ? Answer.MISSING
+                        : Answer.REJECTED;
             case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
         };
         return answer == Answer.REJECTED
-                ? rejected(call, !(message instanceof GetResult) && Services.areProvidedTo(receiver), isStrict)
+                ? rejected(call, !(message instanceof GetResult) && Services.areProvidedTo(receiver), waitsInDoubt)
                 : new Evidence(answer, false, false, false);
     }
 
-    private Evidence rejected(Call call, boolean hasServices, boolean isStrict) {
+    private Evidence rejected(Call call, boolean hasServices, boolean waitsInDoubt) {
         var notes = notes();
         boolean isExternal = notes.has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
         return new Evidence(
                 Answer.REJECTED,
                 isExternal || notes.has(call.id(), CallFact.ATTEMPT_UNFINISHED),
-                isExternal || (isStrict && hasServices),
-                isStrict && notes.has(call.id(), CallFact.ASKED));
+                isExternal || (waitsInDoubt && hasServices),
+                waitsInDoubt && notes.has(call.id(), CallFact.ASKED));
     }
 }

@@ -252,7 +252,7 @@ public final class CallSender {
                     && call.isUndelivered()
                     && (!mustBeCertain || isCertainIfWithdrawn(call))) {
                 table.abandon(call.stored(), OutcomeCodec.ABANDONED);
-                activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> givenUp(call.id))));
+                activation.hold(DeferredEffect.of(() -> activation.runBetweenMessages(() -> givenUp(call.id))));
             }
         }
     }

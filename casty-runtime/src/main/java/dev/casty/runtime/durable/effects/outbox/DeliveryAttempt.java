@@ -129,7 +129,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     /** Thread-safe. The turn also runs after the activation has ended, since the next one may be waiting for it. */
     void end(AttemptOutcome outcome) {
         result = outcome;
-        sender.activation.host.runInTurn(false, this);
+        sender.activation.host.runBetweenMessages(false, this);
     }
 
     @Override

@@ -207,7 +207,7 @@ final class DeliveryRetries {
         }
         destination.channel.backOff();
         int round = destination.channel.round();
-        Consumer<ActorEndpoint> onFound = activation.inTurn(found -> {
+        Consumer<ActorEndpoint> onFound = activation.betweenMessages(found -> {
             if (destination.channel.round() == round) {
                 destination.receiver = found;
                 destination.hasStopped = false;

@@ -78,7 +78,7 @@ final class MailboxThrottle {
             return;
         }
         backpressure.beginDraining();
-        activation.host.enqueueLast(new Barrier(() -> activation.runInTurn(this::drained)));
+        activation.host.enqueueLast(new Barrier(() -> activation.runBetweenMessages(this::drained)));
         update();
     }
 

@@ -134,7 +134,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         delivery.content = activation.receivers.observe(destination.receiver, message);
         destination.channel.add(delivery);
         activation.hold(sendInTurn(destination, delivery));
-        activation.runInTurn(new EarlyDelivery(this, destination, delivery)::offer);
+        activation.runBetweenMessages(new EarlyDelivery(this, destination, delivery)::offer);
         throttle.update();
     }
 
@@ -405,7 +405,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         if (own != null && head != null && head.isCommitted) {
             interruptParking();
             activation.failures.endBackoff(head.entry.id()); // the actor may be evicted before its commit
-            activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> retryIfHeldUp(own, head))));
+            activation.hold(DeferredEffect.of(() -> activation.runBetweenMessages(() -> retryIfHeldUp(own, head))));
         }
     }
 
@@ -529,7 +529,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
 
     /** Closes the deferred sequences between two messages. Thread-safe. */
     public void closeDeferredSoon() {
-        activation.runInTurn(() -> closeDeferred(() -> {}));
+        activation.runBetweenMessages(() -> closeDeferred(() -> {}));
     }
 
     @Override

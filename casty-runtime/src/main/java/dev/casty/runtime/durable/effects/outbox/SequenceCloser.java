@@ -166,7 +166,7 @@ final class SequenceCloser {
             var position = DeliveryPosition.closing(
                     sequence.id(), activation.generation(), !isUrgent, destination.mayHaveCopies(activation));
             DeliveredMessage.Sender sender =
-                    (request, outcome) -> activation.runInTurn(() -> answered(request, outcome.cause()));
+                    (request, outcome) -> activation.runBetweenMessages(() -> answered(request, outcome.cause()));
             // A node that predates deliveries would handle an untagged carrier as a message.
             inFlight = new DeliveredMessage(carrier, receiver, position, activation.system.events(), sender)
                     .withTag(confirmed.message().isCall() ? RequestTag.WITHDRAWAL : null);
@@ -201,7 +201,7 @@ final class SequenceCloser {
         private void retry(ActorEndpoint receiver, boolean isGone) {
             if (isGone) {
                 activation.receivers.locateForBookkeeping(
-                        receiver, destination.type, sequence.storedSpec(), activation.inTurn(this::send));
+                        receiver, destination.type, sequence.storedSpec(), activation.betweenMessages(this::send));
             } else {
                 send(receiver);
             }

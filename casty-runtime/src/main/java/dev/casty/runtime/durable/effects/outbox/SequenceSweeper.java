@@ -71,7 +71,7 @@ final class SequenceSweeper {
         idle.retainedBytes = bytes;
         if (retainedBytes > MAX_RETAINED_BYTES) {
             retainedBytes = 0;
-            activation.runInTurn(this::closeNow);
+            activation.runBetweenMessages(this::closeNow);
         }
     }
 

@@ -76,7 +76,7 @@ record SagaDeadLetters(Activation activation, Supplier<RunningRepairs> repairs) 
 
     /** Drops a dead letter that the saga has acted on. No rollback would restore it, so this waits for the commit. */
     void dropAfterCommit(DeadLetter dead) {
-        activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> {
+        activation.hold(DeferredEffect.of(() -> activation.runBetweenMessages(() -> {
             var entry = activation.parts.outbox().findDeadLetter(dead.entry().id());
             if (entry != null) {
                 activation.parts.outbox().drop(entry);

@@ -366,7 +366,7 @@ final class SagaDriver<R extends @Nullable Object> {
         report(status().reason());
     }
 
-    /** A class that release 4e69c452 has compiled has no handler for it. */
+    /** A class that Preview 4 has compiled has no handler for it. */
     boolean takesResolve() {
         return session.activation.type().messages().indexOf(Resolve.class) >= 0;
     }

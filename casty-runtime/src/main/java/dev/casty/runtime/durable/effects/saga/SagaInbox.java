@@ -41,7 +41,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
             return;
         }
         session.deadLetters.keep(message, BEFORE_START + ", and is handled if that follows within its retention time");
-        session.activation.turn.recordsRefusal();
+        session.activation.turn.intents().recordsRefusal();
     }
 
     /** Has the messages handled that were waiting for the start, unless they may be late ones for an earlier run. */
@@ -112,7 +112,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
             methods.context().refuse(refusal);
         } else {
             session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
-            session.activation.turn.recordsRefusal();
+            session.activation.turn.intents().recordsRefusal();
         }
     }
 

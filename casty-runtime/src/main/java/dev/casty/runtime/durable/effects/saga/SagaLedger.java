@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a {@link SagaState} to and from its stored form: the {@link SagaProgress}, which every release understands,
- * and a ledger with the rest. A node of release 4e69c452 changes only the former, so it takes precedence.
+ * and a ledger with the rest. A node of Preview 4 changes only the former, so it takes precedence.
  */
 final class SagaLedger {
     private static final String ERASED = "erased";

@@ -128,7 +128,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
     }
 
     private void requireOnlyReads() {
-        var rejection = session.activation.turn.awaitReads(false);
+        var rejection = session.activation.turn.early().awaitReads(false);
         if (rejection != null) {
             throw rejection;
         }
@@ -140,7 +140,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         if (refusal == null || !returned.isThrown()) {
             return returned;
         }
-        session.activation.turn.rollBack(refusal);
+        session.activation.undoHandler(refusal);
         return new Returned(0, refusal, true, returned.isAbort());
     }
 

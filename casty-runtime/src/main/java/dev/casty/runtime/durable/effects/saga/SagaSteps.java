@@ -150,7 +150,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             if (guard.obstacle().isEmpty()) {
                 throw e;
             }
-            session.activation.turn.rollBack(e);
+            session.activation.undoHandler(e);
             driver.perform(machine.inDoubt(guard.obstacle()), false);
             return;
         }

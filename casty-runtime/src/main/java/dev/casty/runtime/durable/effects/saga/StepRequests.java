@@ -59,7 +59,7 @@ final class StepRequests {
         attempt = attempt == null ? newAttempt() : attempt;
         long ageMillis = attempt.add(request);
         request.setAge(ReadOnlyRule.enforcedAge(activation.turn.actor(), request.receiver(), ageMillis));
-        request.mark(new OriginMark(activation.turn.repeatable(), false, 0));
+        request.mark(new OriginMark(activation.turn.early().repeatable(), false, 0));
         asked.put(request.path(), request);
         var type = request.receiver().knownType();
         if (type != null && !hasReply(type, message) && Services.areProvidedTo(type)) {
@@ -72,7 +72,7 @@ final class StepRequests {
     }
 
     private OnceAsks newAttempt() {
-        return new OnceAsks(activation.turn.actor(), activation.persistence, notes.scope());
+        return new OnceAsks(activation.turn, notes.scope());
     }
 
     void sends(GeneratedRef to, boolean isCall) {

@@ -1,11 +1,9 @@
 package dev.casty.runtime.durable.effects.stream;
 
 import dev.casty.ActorStoppedException;
-import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.parts.StateParts;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers an {@link EventRequest} in the emitter's turn. That needs no instance, writes nothing, and doesn't count as
@@ -19,15 +17,9 @@ public final class EventReads {
      *
      * @param persistence null if the actor is not durable
      */
-    public static void answer(Ask ask, String path, @Nullable Persistence persistence, EventWatches watches) {
+    public static void answer(Ask ask, String path, Persistence persistence, EventWatches watches) {
         if (!(ask.message() instanceof EventRequest.Read read)) {
             watches.deliver(ask);
-        } else if (persistence == null) {
-            ask.fail(() -> new UnhandledMessageException(
-                    path
-                            + " has no events, because it is not durable: it is a fake, or was spawned with"
-                            + " durable(false)",
-                    false));
         } else if (!persistence.isLoaded()) {
             ask.fail(() -> new ActorStoppedException(path + " has no state in memory", null, false));
         } else {

@@ -1,5 +1,7 @@
 package dev.casty.runtime.durable.effects.stream;
 
+import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.durable.parts.LogPosition;
 
@@ -15,4 +17,16 @@ public sealed interface EventRequest extends RuntimeRequest {
 
     /** Waits for a watch to end. The reply is true if it has ended, and false if the wait has to be renewed. */
     record Wait(String path, long watchId) implements EventRequest {}
+
+    @Override
+    default void answerWithoutState(Ask ask, String path) {
+        ask.fail(() -> new UnhandledMessageException(
+                path + " has no events, because it is not durable: it is a fake, or was spawned with durable(false)",
+                false));
+    }
+
+    @Override
+    default boolean needsInstance() {
+        return false;
+    }
 }

@@ -5,7 +5,7 @@ import dev.casty.journal.KeyedMessages;
 import dev.casty.postgres.outbox.OldestRow;
 import dev.casty.postgres.outbox.OutboxRow;
 import dev.casty.postgres.outbox.OutboxTable;
-import dev.casty.postgres.outbox.ReceiverScan.Turn;
+import dev.casty.postgres.outbox.ReceiverScan.Quota;
 import dev.casty.tests.guarantees.trace.Observation.TransactionCommitted;
 import java.sql.SQLException;
 import java.util.List;
@@ -81,10 +81,10 @@ final class SimulatedOutbox {
             }
 
             @Override
-            public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
+            public List<OutboxRow> readBatch(List<Quota> quotas) throws SQLException {
                 return execute(
                         node,
-                        () -> turns.stream()
+                        () -> quotas.stream()
                                 .flatMap(SimulatedOutbox.this::rowsOf)
                                 .limit(BATCH_ROWS)
                                 .toList());
@@ -113,10 +113,10 @@ final class SimulatedOutbox {
         return List.copyOf(oldest.values());
     }
 
-    private Stream<OutboxRow> rowsOf(Turn turn) {
+    private Stream<OutboxRow> rowsOf(Quota quota) {
         return rows.values().stream()
-                .filter(row -> row.message().receiver().equals(turn.oldest().receiver()))
-                .limit(turn.rows());
+                .filter(row -> row.message().receiver().equals(quota.oldest().receiver()))
+                .limit(quota.rows());
     }
 
     private boolean isCurrent(String expectedEpoch) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes a cluster from message records on release 8f712c37 to methods on this version, and back, while customers move
+ * Takes a cluster from message records on Preview 6 to methods on this version, and back, while customers move
  * money. Each node leaves a pending delivery, a pending reminder and their {@code once} ids behind. They are held until
  * all nodes have been replaced, so only the other style can complete them.
  */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the workers, rebuilds and skips of a {@link MemoryLog} run one at a time. They hold no monitor meanwhile, because a handler may
  * wait for an actor that logs an event. Thread-safe.
  */
-final class HandlerTurns {
+final class HandlerLock {
     private final Runnable wakeWorkers;
     private @Nullable Thread owner;
 
@@ -18,7 +18,7 @@ final class HandlerTurns {
 
     private boolean hasTurnedAway;
 
-    HandlerTurns(Runnable wakeWorkers) {
+    HandlerLock(Runnable wakeWorkers) {
         this.wakeWorkers = wakeWorkers;
     }
 

@@ -1,7 +1,11 @@
-package dev.casty.runtime.cell;
+package dev.casty.runtime.system;
 
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.cell.PathTarget;
+import dev.casty.runtime.cell.StoredSpecs;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
@@ -9,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Locates and reactivates the receivers of reliable deliveries in this process. The cluster finds remote ones. */
-public record LocalReceivers(Environment environment) implements ReceiverLocator {
+record LocalReceivers(Environment environment) implements ReceiverLocator {
     @Override
     public byte @Nullable [] storedSpecOf(ActorEndpoint receiver) {
         var actor = receiver instanceof PathTarget stored ? stored.cell() : receiver;

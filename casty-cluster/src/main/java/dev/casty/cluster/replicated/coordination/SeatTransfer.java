@@ -17,7 +17,7 @@ import java.util.Comparator;
  * <p>Other nodes may be doing the same, so each attempt starts from the current founders. It retries until the node
  * stops. Confined to the event loop.
  */
-final class SeatHandover {
+final class SeatTransfer {
     private final long self;
     private final FounderReplacer replacer;
     private final EmbeddedAuthority authority;
@@ -25,7 +25,7 @@ final class SeatHandover {
     private final Runnable onDone;
     private boolean fenced;
 
-    SeatHandover(
+    SeatTransfer(
             long self, FounderReplacer replacer, EmbeddedAuthority authority, PeerStorages storages, Runnable onDone) {
         this.self = self;
         this.replacer = replacer;

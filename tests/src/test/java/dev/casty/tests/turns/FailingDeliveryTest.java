@@ -1,4 +1,4 @@
-package casty.samples.readme;
+package dev.casty.tests.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An expiring map of the values that an actor's activation leaves for its successor in the same process. Thread-safe.
  */
-public final class HandoverCache<V> {
+public final class SuccessorCache<V> {
     /** Several times the delay after which a stopped actor with pending work is reactivated. */
     private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -19,7 +19,7 @@ public final class HandoverCache<V> {
 
     private record Timestamped<V>(V value, long sinceNanos) {}
 
-    HandoverCache(Clock clock) {
+    SuccessorCache(Clock clock) {
         this.clock = clock;
     }
 

@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Model-checks the interleavings of senders with a cell's turns and its stop. Either the sender or the ending turn must
+ * Model-checks the interleavings of senders with a cell's batches and its stop. Either the sender or the ending batch must
  * submit the cell, but never both, and every message to a stopped cell must be rejected. Public because Lincheck
  * instantiates it.
  */
 @Param(name = "message", gen = IntGen.class, conf = "1:9")
 @Slow
-public class TurnsModelTest {
-    private final Turns turns = new Turns();
-    private final CountingCell cell = new CountingCell(turns);
+public class BatchesModelTest {
+    private final Batches batches = new Batches();
+    private final CountingCell cell = new CountingCell(batches);
 
-    public TurnsModelTest() {
+    public BatchesModelTest() {
         cell.launch();
     }
 
@@ -56,19 +56,19 @@ public class TurnsModelTest {
 
     /** Simulates a worker. Any number may run at once, as with work stealing. */
     @Operation
-    public void runTurn() {
-        turns.runOne();
+    public void runBatch() {
+        batches.runOne();
     }
 
     @Operation
     public void sendAndRun(@Param(name = "message") int message) {
         cell.tell(message);
-        turns.runOne();
+        batches.runOne();
     }
 
     @Validate
     public void noMessageWaitsInAnUnscheduledCell() {
-        while (turns.runOne()) {
+        while (batches.runOne()) {
             // until no task is left
         }
         if (cell.hasMail()) {
@@ -77,7 +77,7 @@ public class TurnsModelTest {
     }
 
     @Test
-    void noWakeUpIsLostAndTurnsNeverOverlap() {
+    void noWakeUpIsLostAndBatchesNeverOverlap() {
         new ModelCheckingOptions()
                 .iterations(8)
                 .invocationsPerIteration(Depth.scaled(100))
@@ -85,7 +85,7 @@ public class TurnsModelTest {
                 .actorsPerThread(2)
                 .actorsBefore(1)
                 .actorsAfter(0)
-                .check(TurnsModelTest.class);
+                .check(BatchesModelTest.class);
     }
 
     /** A cell without an actor. */
@@ -138,7 +138,7 @@ public class TurnsModelTest {
 
         private void count() {
             if (handling) {
-                throw new IllegalStateException("two turns at a time");
+                throw new IllegalStateException("two batches at a time");
             }
             handling = true;
             handled++;
@@ -172,7 +172,7 @@ public class TurnsModelTest {
         }
 
         @Override
-        void beginTurn() {}
+        void beginBatch() {}
 
         @Override
         void enterHook() {}
@@ -182,7 +182,7 @@ public class TurnsModelTest {
     }
 
     /** A minimal environment and dispatcher that only queues the submitted tasks. */
-    private static final class Turns extends StubEnvironment implements Dispatcher {
+    private static final class Batches extends StubEnvironment implements Dispatcher {
         private final SystemListeners listeners = new SystemListeners(() -> 0, List.of());
         private final ConcurrentLinkedQueue<Task> tasks = new ConcurrentLinkedQueue<>();
 

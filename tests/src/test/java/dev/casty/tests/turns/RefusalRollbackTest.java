@@ -1,4 +1,4 @@
-package casty.samples.readme;
+package dev.casty.tests.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -96,7 +96,7 @@ class RefusalRollbackTest {
         void start(CourierContext ctx) {
             if (!hasPaid) {
                 hasPaid = true;
-                ctx.deliverTo(JarRef.of(ctx, 1)).send(new Change(500));
+                ctx.deliverTo(TinRef.of(ctx, 1)).send(new Change(500));
             }
         }
 
@@ -104,7 +104,7 @@ class RefusalRollbackTest {
         void ping(Wait wait) {}
     }
 
-    /** Pays its coins into a jar when it stops, with one more as a tip. */
+    /** Pays its coins into a tin when it stops, with one more as a tip. */
     @Actor
     @Durable
     @Prefix("Drawer")
@@ -139,7 +139,7 @@ class RefusalRollbackTest {
 
         @OnStop
         void stop(DrawerContext ctx) {
-            JarRef.of(ctx, 1).ask(new Change(coins + 1));
+            TinRef.of(ctx, 1).ask(new Change(coins + 1));
             coins = 0;
         }
     }
@@ -194,19 +194,19 @@ class RefusalRollbackTest {
 
     @Actor(refusals = Empty.class)
     @Durable
-    @Keyed("jar")
-    @Prefix("Jar")
-    static final class Jar {
+    @Keyed("tin")
+    @Prefix("Tin")
+    static final class Tin {
         private static final List<ReplyTo<Integer>> WAITING = new ArrayList<>();
 
         int cents = 100;
 
         boolean isOpen;
 
-        Jar(int number) {}
+        Tin(int number) {}
 
         @On
-        int change(Change change, JarContext ctx) {
+        int change(Change change, TinContext ctx) {
             ctx.cancelReceiveTimeout();
             cents += change.cents();
             if (cents < 0) {
@@ -234,7 +234,7 @@ class RefusalRollbackTest {
         }
 
         @On
-        void debit(DebitLater debit, JarContext ctx) {
+        void debit(DebitLater debit, TinContext ctx) {
             switch (debit.way()) {
                 case REMINDER -> ctx.remind("debit", Duration.ofSeconds(1), new Change(-500));
                 case STASHED_DELIVERY -> ctx.deliverTo(ctx.self()).send(new Stashed());
@@ -245,7 +245,7 @@ class RefusalRollbackTest {
         }
 
         @On
-        void stashed(Stashed debit, JarContext ctx) {
+        void stashed(Stashed debit, TinContext ctx) {
             if (isOpen) {
                 change(new Change(-500), ctx);
             } else {
@@ -254,13 +254,13 @@ class RefusalRollbackTest {
         }
 
         @On
-        void unstash(Unstash unstash, JarContext ctx) {
+        void unstash(Unstash unstash, TinContext ctx) {
             isOpen = true;
             ctx.unstashAll();
         }
 
         @On
-        void hold(Hold hold, JarContext ctx) {
+        void hold(Hold hold, TinContext ctx) {
             switch (hold.way()) {
                 case TIMER -> ctx.schedule(Duration.ofSeconds(1), new Change(500));
                 case RECEIVE_TIMEOUT -> ctx.receiveTimeout(Duration.ofSeconds(1), new Change(500));
@@ -271,24 +271,24 @@ class RefusalRollbackTest {
         }
 
         @On
-        void topUp(TopUp topUp, JarContext ctx) {
-            var debit = JarRef.of(ctx, 2).askAsync(new Change(-40)).thenApply(left -> left);
+        void topUp(TopUp topUp, TinContext ctx) {
+            var debit = TinRef.of(ctx, 2).askAsync(new Change(-40)).thenApply(left -> left);
             if (topUp.blocks() == Blocks.BEFORE_PIPE) {
-                JarRef.of(ctx, 3).ask(new Change(0));
+                TinRef.of(ctx, 3).ask(new Change(0));
             }
             ctx.pipeToSelf(debit, (self, left) -> self.send(new Change(40)), (self, failure) -> {});
             if (topUp.blocks() == Blocks.AFTER_PIPE) {
-                JarRef.of(ctx, 3).ask(new Change(0));
+                TinRef.of(ctx, 3).ask(new Change(0));
             }
             ctx.refuse(noFunds());
         }
 
         @On
-        void pay(PayWithFee payment, JarContext ctx) {
-            JarRef.of(ctx, 3).askAsync(new Change(0)).join();
+        void pay(PayWithFee payment, TinContext ctx) {
+            TinRef.of(ctx, 3).askAsync(new Change(0)).join();
             cents -= 500;
             ctx.pipeToSelf(
-                    JarRef.of(ctx, 2).askAsync(new Change(500)),
+                    TinRef.of(ctx, 2).askAsync(new Change(500)),
                     (self, paid) -> {},
                     (self, failure) -> self.send(new Change(500)));
             ctx.refuse(noFunds());
@@ -300,7 +300,7 @@ class RefusalRollbackTest {
         }
 
         @On
-        void wakeAndRefuse(WakeAndRefuse wake, JarContext ctx) {
+        void wakeAndRefuse(WakeAndRefuse wake, TinContext ctx) {
             WAITING.getLast().send(++cents);
             ctx.refuse(noFunds());
         }
@@ -311,7 +311,7 @@ class RefusalRollbackTest {
     }
 
     private final Simulation sim = Simulation.seeded(1, new MemoryJournal());
-    private final JarRef jar = JarRef.of(sim.system(), 1);
+    private final TinRef tin = TinRef.of(sim.system(), 1);
 
     @AfterEach
     void close() {
@@ -321,9 +321,9 @@ class RefusalRollbackTest {
     @ParameterizedTest
     @EnumSource
     void aRefusedEffectDoesNotRunOnceItCould(Later way) {
-        jar.ask(new DebitLater(way));
+        tin.ask(new DebitLater(way));
         sim.advance(Duration.ofMinutes(1));
-        jar.ask(new Change(500));
+        tin.ask(new Change(500));
 
         assertThat(settled(1)).isEqualTo(600);
     }
@@ -331,7 +331,7 @@ class RefusalRollbackTest {
     @ParameterizedTest
     @EnumSource
     void aRefusedHoldIsNotReleased(Release way) {
-        assertThatThrownBy(() -> jar.ask(new Hold(way))).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.ask(new Hold(way))).hasRootCauseMessage("no funds");
         sim.system().stop(sim.actor("quote", QuoteRef.spec()));
 
         assertThat(settled(1)).isEqualTo(100);
@@ -339,12 +339,12 @@ class RefusalRollbackTest {
 
     @Test
     void aFailureThroughTheHandlersOwnHandleOrStageRollsBack() {
-        assertThatThrownBy(() -> jar.ask(new DebitByHandle())).hasRootCauseMessage("no funds");
-        assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
-        assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
-        assertThatThrownBy(() -> jar.ask(new DebitByStage())).isInstanceOf(Empty.class);
-        jar.send(new DebitByHandle());
-        jar.send(new DebitByStage());
+        assertThatThrownBy(() -> tin.ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.ask(new DebitByStage())).isInstanceOf(Empty.class);
+        tin.send(new DebitByHandle());
+        tin.send(new DebitByStage());
 
         assertThat(settled(1)).isEqualTo(100);
     }
@@ -352,7 +352,7 @@ class RefusalRollbackTest {
     @ParameterizedTest
     @EnumSource
     void aCallbackRunsIfAndOnlyIfItsAskWasSent(Blocks blocks) {
-        assertThatThrownBy(() -> jar.ask(new TopUp(blocks))).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.ask(new TopUp(blocks))).hasRootCauseMessage("no funds");
 
         assertThat(List.of(settled(1), settled(2)))
                 .isEqualTo(blocks != Blocks.NEVER ? List.of(140, 60) : List.of(100, 100));
@@ -360,14 +360,14 @@ class RefusalRollbackTest {
 
     @Test
     void aOnceRequestWhoseStageHasFailedIsRolledBack() {
-        assertThatThrownBy(() -> jar.once("a").ask(new DebitByChain())).isInstanceOf(Empty.class);
+        assertThatThrownBy(() -> tin.once("a").ask(new DebitByChain())).isInstanceOf(Empty.class);
 
         assertThat(settled(1)).isEqualTo(100);
     }
 
     @Test
     void aRefundDoesNotFollowAnAskThatWasNeverSent() {
-        assertThatThrownBy(() -> jar.ask(new PayWithFee())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.ask(new PayWithFee())).hasRootCauseMessage("no funds");
 
         assertThat(List.of(settled(1), settled(2))).containsExactly(100, 100);
     }
@@ -414,18 +414,18 @@ class RefusalRollbackTest {
 
     @Test
     void anotherCallerKeepsWaitingIfItsReplyIsRolledBack() {
-        var waiting = jar.askAsync(new Wait());
+        var waiting = tin.askAsync(new Wait());
 
-        assertThatThrownBy(() -> jar.ask(new WakeAndRefuse())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> tin.ask(new WakeAndRefuse())).hasRootCauseMessage("no funds");
         sim.advance(Duration.ofSeconds(1));
 
         assertThat(waiting).isNotDone();
-        Jar.WAITING.removeLast().send(7);
+        Tin.WAITING.removeLast().send(7);
         assertThat(sim.await(waiting)).isEqualTo(7);
     }
 
     private int settled(int number) {
         sim.advance(Duration.ofHours(1));
-        return JarRef.of(sim.system(), number).ask(new Change(0));
+        return TinRef.of(sim.system(), number).ask(new Change(0));
     }
 }

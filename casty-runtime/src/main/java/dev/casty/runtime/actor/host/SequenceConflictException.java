@@ -1,8 +1,8 @@
-package dev.casty.runtime.storage.tenure;
+package dev.casty.runtime.actor.host;
 
 import dev.casty.journal.JournalException;
 
-/** Refuses an entry that doesn't follow the last stored one, in a journal that processes take turns at. Nothing was written. */
+/** Refuses an entry that doesn't follow the last stored one, in a journal that several processes share. Nothing was written. */
 public final class SequenceConflictException extends JournalException {
     private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-package casty.samples.readme;
+package dev.casty.tests.turns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The samples are compiled with {@code -Acasty.defaults=3}. */
+/** What the compiler option {@code -Acasty.defaults=3} changes for a class that declares nothing. */
 class DefaultsTest {
     /** A message that fails until a given time. */
     record Add(Instant worksFrom) {}
@@ -37,15 +37,15 @@ class DefaultsTest {
 
     @Actor
     @Durable
-    @Keyed("purse")
-    @Prefix("Purse")
-    static final class Purse {
+    @Keyed("pouch")
+    @Prefix("Pouch")
+    static final class Pouch {
         int coins;
 
-        Purse(int number) {}
+        Pouch(int number) {}
 
         @On
-        int add(Add add, PurseContext ctx) {
+        int add(Add add, PouchContext ctx) {
             if (ctx.clock().instant().isBefore(add.worksFrom())) {
                 throw new IllegalStateException("not yet");
             }
@@ -54,20 +54,20 @@ class DefaultsTest {
 
         @On
         @Retry(maxAttempts = 2)
-        void addOrGiveUp(AddOrGiveUp add, PurseContext ctx) {
+        void addOrGiveUp(AddOrGiveUp add, PouchContext ctx) {
             add(new Add(add.worksFrom()), ctx);
         }
 
         @On
-        CompletionStage<Integer> addInStage(AddInStage add, PurseContext ctx) {
+        CompletionStage<Integer> addInStage(AddInStage add, PouchContext ctx) {
             return CompletableFuture.completedFuture(new Add(add.worksFrom())).thenApply(each -> add(each, ctx));
         }
 
         @On
-        void addAndRefuse(AddAndRefuse add, PurseContext ctx) {
+        void addAndRefuse(AddAndRefuse add, PouchContext ctx) {
             coins++;
             ctx.refuse(new IllegalArgumentException("no"));
-            ctx.deliverTo(PurseRef.of(ctx, 2)).send(new Add(Instant.EPOCH));
+            ctx.deliverTo(PouchRef.of(ctx, 2)).send(new Add(Instant.EPOCH));
             ctx.pipeToSelf(
                     CompletableFuture.completedFuture(Instant.EPOCH),
                     (self, time) -> self.send(new Add(time)),
@@ -98,13 +98,13 @@ class DefaultsTest {
         @On
         void pay(Pay pay, PayerContext ctx) {
             payments++;
-            var purse = PurseRef.of(ctx, 1);
+            var pouch = PouchRef.of(ctx, 1);
             var later = ctx.clock().instant().plus(Duration.ofMinutes(30));
             switch (pay.way()) {
-                case DELIVERY -> ctx.deliverTo(purse).send(new Add(later));
-                case LIMITED_DELIVERY -> ctx.deliverTo(purse).send(new AddOrGiveUp(later));
-                case DELIVERY_WITH_STAGE -> ctx.deliverTo(purse).send(new AddInStage(later));
-                case REFUSED_DELIVERY -> ctx.deliverTo(purse).send(new AddAndRefuse());
+                case DELIVERY -> ctx.deliverTo(pouch).send(new Add(later));
+                case LIMITED_DELIVERY -> ctx.deliverTo(pouch).send(new AddOrGiveUp(later));
+                case DELIVERY_WITH_STAGE -> ctx.deliverTo(pouch).send(new AddInStage(later));
+                case REFUSED_DELIVERY -> ctx.deliverTo(pouch).send(new AddAndRefuse());
             }
         }
     }
@@ -143,13 +143,13 @@ class DefaultsTest {
 
     @Test
     void refuseRollsBackWhatTheHandlerDoesBeforeAndAfterIt() {
-        var purse = PurseRef.of(sim.system(), 1);
-        assertThatThrownBy(() -> purse.ask(new AddAndRefuse())).hasRootCauseMessage("no");
-        assertThatThrownBy(() -> purse.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
-        assertThatThrownBy(() -> purse.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        var pouch = PouchRef.of(sim.system(), 1);
+        assertThatThrownBy(() -> pouch.ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> pouch.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> pouch.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
         assertThatThrownBy(() -> sim.system()
-                        .transaction(purse)
-                        .run(tx -> purse.within(tx).ask(new AddAndRefuse())))
+                        .transaction(pouch)
+                        .run(tx -> pouch.within(tx).ask(new AddAndRefuse())))
                 .hasRootCauseMessage("no");
         sim.advance(Duration.ofMinutes(1));
 
@@ -168,17 +168,17 @@ class DefaultsTest {
     @Test
     @Slow
     void anIdIsKeptForItsTimeHoweverBusyTheActorIs() {
-        var purse = PurseRef.of(sim.system(), 1);
+        var pouch = PouchRef.of(sim.system(), 1);
         var add = new Add(Instant.EPOCH);
         assertThatThrownBy(() -> IntStream.rangeClosed(0, 100_000)
-                        .forEach(each -> purse.once("id" + each).ask(add)))
+                        .forEach(each -> pouch.once("id" + each).ask(add)))
                 .isInstanceOf(MailboxFullException.class);
         int accepted = coins(1);
 
         assertThat(accepted).isGreaterThan(10_000);
-        assertThat(purse.once("id0").ask(add)).isEqualTo(1);
+        assertThat(pouch.once("id0").ask(add)).isEqualTo(1);
         sim.advance(Duration.ofHours(26));
-        assertThat(purse.once("new").ask(add)).isEqualTo(accepted + 1);
+        assertThat(pouch.once("new").ask(add)).isEqualTo(accepted + 1);
     }
 
     /** A snapshot with all ids must fit into a message to the replicas, which lowers the limit. */
@@ -187,16 +187,16 @@ class DefaultsTest {
     void aReplicatedActorThatIsFullOfIdsSurvivesFailovers() {
         ClusterSimulation.run(1, 3, cluster -> {
             var add = new Add(Instant.EPOCH);
-            var purse = PurseRef.of(cluster.node(0), 1);
+            var pouch = PouchRef.of(cluster.node(0), 1);
             assertThatThrownBy(() -> IntStream.range(0, 100_001)
-                            .forEach(each -> purse.once("id" + each).ask(add)))
+                            .forEach(each -> pouch.once("id" + each).ask(add)))
                     .isInstanceOf(MailboxFullException.class);
-            int coins = purse.ask(new Read());
+            int coins = pouch.ask(new Read());
 
             for (int node = 0; node < 3; node++) {
                 cluster.kill(node);
                 cluster.advance(Duration.ofSeconds(30));
-                var survivor = PurseRef.of(cluster.node((node + 1) % 3), 1);
+                var survivor = PouchRef.of(cluster.node((node + 1) % 3), 1);
                 assertThat(survivor.once("id0").ask(add)).isEqualTo(1);
                 assertThatThrownBy(() -> survivor.once("new").ask(add)).isInstanceOf(MailboxFullException.class);
                 assertThat(survivor.ask(new Read())).isEqualTo(coins);
@@ -210,8 +210,8 @@ class DefaultsTest {
         sim.advance(Duration.ofMinutes(5));
     }
 
-    private int coins(int purse) {
-        return PurseRef.of(sim.system(), purse).ask(new Read());
+    private int coins(int pouch) {
+        return PouchRef.of(sim.system(), pouch).ask(new Read());
     }
 
     private int deadLetters() {
