@@ -228,7 +228,7 @@ public final class Provisions {
         var provided = results.get(Objects.requireNonNull(requirement, "requirement"));
         return values.containsKey(Key.of(requirement))
                 || providers.isEmpty()
-                || provided != null && provided.hasRepeated();
+                || (provided != null && provided.hasRepeated());
     }
 
     /**

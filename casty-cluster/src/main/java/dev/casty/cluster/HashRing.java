@@ -46,7 +46,7 @@ public final class HashRing {
             int old = 0;
             int young = 0;
             for (int at = 0; at < size; at++) {
-                if (young == added.length || old < positions.length && isBefore(old, added[young], node)) {
+                if (young == added.length || (old < positions.length && isBefore(old, added[young], node))) {
                     merged.put(at, positions[old], owners[old++]);
                 } else {
                     merged.put(at, added[young++], node);
@@ -65,7 +65,7 @@ public final class HashRing {
 
         /** Breaks ties by node name, so that all rings order colliding positions in the same way. */
         private boolean isBefore(int at, long position, String owner) {
-            return positions[at] < position || positions[at] == position && owners[at].compareTo(owner) < 0;
+            return positions[at] < position || (positions[at] == position && owners[at].compareTo(owner) < 0);
         }
 
         Places without(String node) {

@@ -113,8 +113,8 @@ final class OffThreadCheck implements Check {
             // Tasks may write different elements of an array, and its length never changes.
             if (field.asType().getKind() == TypeKind.ARRAY
                     && (!readsRace
-                            || Syntax.parent(use).getLeaf() instanceof MemberSelectTree select
-                                    && select.getIdentifier().contentEquals("length"))) {
+                            || (Syntax.parent(use).getLeaf() instanceof MemberSelectTree select
+                                    && select.getIdentifier().contentEquals("length")))) {
                 return false;
             }
             return (readsRace || Mutations.isModified(index, use)) && fields.isModifiedInPlace(field);

@@ -96,7 +96,7 @@ public final class CastyTracing implements MessageListener {
     @Override
     public Object sent(MessageInfo message) {
         var kind = message.kind();
-        if (!tracesSenders || kind != MessageInfo.Kind.ASK && kind != MessageInfo.Kind.MESSAGE) {
+        if (!tracesSenders || (kind != MessageInfo.Kind.ASK && kind != MessageInfo.Kind.MESSAGE)) {
             return Context.current();
         }
         var span = spans.startSend(message, pathOf(message));

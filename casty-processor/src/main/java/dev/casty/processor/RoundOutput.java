@@ -49,7 +49,7 @@ final class RoundOutput {
      * @param replacesActor whether Eclipse's builder has an earlier version of such an actor, which causes a restart anyway
      */
     void beforeSaga(Declaration saga, ClassName actor, boolean replacesActor) {
-        if (build.tool() == BuildTool.ECJ || build.tool() == BuildTool.ECLIPSE && !replacesActor) {
+        if (build.tool() == BuildTool.ECJ || (build.tool() == BuildTool.ECLIPSE && !replacesActor)) {
             write(Generator.referenceTo(actor, saga), saga);
             isPostponing = true;
         }

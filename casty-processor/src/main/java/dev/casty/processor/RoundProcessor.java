@@ -223,7 +223,7 @@ final class RoundProcessor {
         withOperations.forEach(this::emitOperations);
         boolean addsTypes = !withOperations.isEmpty() || !sagas.isEmpty() || output.isDelayed();
         for (var each : results) {
-            if (each.complete() || isLast || before.contains(each.name()) && !addsTypes) {
+            if (each.complete() || isLast || (before.contains(each.name()) && !addsTypes)) {
                 emit(each, isLast, compilation);
             } else {
                 deferred.add(each.name());

@@ -270,7 +270,7 @@ final class SchemaGate {
                     : findings.incompatibilities();
         }
         if (!findings.risks().isEmpty()) {
-            if (baseline.isStrict() || isUpdating && !mayPredateTheCheck(evolution, findings)) {
+            if (baseline.isStrict() || (isUpdating && !mayPredateTheCheck(evolution, findings))) {
                 return findings.risks();
             }
             findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));

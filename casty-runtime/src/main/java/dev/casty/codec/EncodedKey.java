@@ -33,7 +33,7 @@ record EncodedKey(String name, byte[] encoded, int size, long first, long mask, 
         int missing = Math.max(0, Long.BYTES - size);
         long first = buffer.writeZero(missing).getLong(0);
         long last = size > Long.BYTES ? buffer.getLong(size - Long.BYTES) : 0;
-        return new EncodedKey(name, encoded, size, first, -1L << missing * Byte.SIZE, last);
+        return new EncodedKey(name, encoded, size, first, -1L << (missing * Byte.SIZE), last);
     }
 
     /** Writes the key at the buffer's writer index. */

@@ -66,7 +66,7 @@ final class Format {
     }
 
     static boolean isInteger(int format) {
-        return isFixint(format) || format >= UINT8 && format <= INT64;
+        return isFixint(format) || (format >= UINT8 && format <= INT64);
     }
 
     /** Returns the type of a value with this format byte, or null if the byte is invalid. */
@@ -77,7 +77,7 @@ final class Format {
             return ValueType.MAP;
         } else if (isFixarray(format) || format == ARRAY16 || format == ARRAY32) {
             return ValueType.ARRAY;
-        } else if (isFixstr(format) || format >= STR8 && format <= STR32) {
+        } else if (isFixstr(format) || (format >= STR8 && format <= STR32)) {
             return ValueType.STRING;
         }
         return switch (format) {

@@ -199,9 +199,9 @@ public final class Packer {
 
     private void packNegative(int value) {
         if (value >= Byte.MIN_VALUE) {
-            out.writeShort(Format.INT8 << 8 | value & 0xff);
+            out.writeShort(Format.INT8 << 8 | (value & 0xff));
         } else if (value >= Short.MIN_VALUE) {
-            out.writeMedium(Format.INT16 << 16 | value & 0xffff);
+            out.writeMedium(Format.INT16 << 16 | (value & 0xffff));
         } else {
             out.writeByte(Format.INT32);
             out.writeInt(value);

@@ -416,8 +416,8 @@ public final class Unpacker extends BoundedInput {
         need(1 + Integer.BYTES + 1 + Short.BYTES);
         int keyFormat = bytes[key] & 0xff;
         return bytes[key + 1] == 0
-                && (keyFormat == Format.STR32 && bytes[key + 2] == 0
-                        || keyFormat == Format.ARRAY16 && bytes[key + 2] == 2);
+                && ((keyFormat == Format.STR32 && bytes[key + 2] == 0)
+                        || (keyFormat == Format.ARRAY16 && bytes[key + 2] == 2));
     }
 
     /**
@@ -474,7 +474,7 @@ public final class Unpacker extends BoundedInput {
 
     private boolean hasValue(int firstByte) {
         boolean isZero = firstByte == 0 || firstByte == Format.FALSE;
-        return firstByte != Format.NIL && (!isZero || isKeyRequired && zeroCounts);
+        return firstByte != Format.NIL && (!isZero || (isKeyRequired && zeroCounts));
     }
 
     /** Returns the key of a map entry that was skipped although it had a value, or null if there is none. */

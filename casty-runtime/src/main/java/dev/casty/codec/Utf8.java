@@ -40,7 +40,7 @@ final class Utf8 {
                 out.setByte(at++, c);
             } else if (c < 0x800) {
                 out.setByte(at++, 0xc0 | c >> 6);
-                out.setByte(at++, 0x80 | c & 0x3f);
+                out.setByte(at++, 0x80 | (c & 0x3f));
             } else if (startsPair(value, i)) {
                 int point = Character.toCodePoint(c, value.charAt(++i));
                 out.setInt(
@@ -49,10 +49,10 @@ final class Utf8 {
                                 | (point >> 18) << 24
                                 | (point >> 12 & 0x3f) << 16
                                 | (point >> 6 & 0x3f) << 8
-                                | point & 0x3f);
+                                | (point & 0x3f));
                 at += 4;
             } else {
-                out.setMedium(at, 0xe08080 | (c >> 12) << 16 | (c >> 6 & 0x3f) << 8 | c & 0x3f);
+                out.setMedium(at, 0xe08080 | (c >> 12) << 16 | (c >> 6 & 0x3f) << 8 | (c & 0x3f));
                 at += 3;
             }
         }
@@ -111,7 +111,7 @@ final class Utf8 {
             if ((next & 0xc0) != 0x80) {
                 return -1;
             }
-            point = point << 6 | next & 0x3f;
+            point = point << 6 | (next & 0x3f);
         }
         // Reject overlong sequences, which would be a second encoding of the same string.
         return Character.isValidCodePoint(point) && size(point) == size ? point : -1;

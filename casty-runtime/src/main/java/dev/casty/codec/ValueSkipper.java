@@ -47,7 +47,7 @@ final class ValueSkipper {
                 if (format < Format.FIXEXT1 || format > Format.FIXEXT16) {
                     throw in.unexpected("a value", format);
                 }
-                in.skipBytes(1 + (1L << format - Format.FIXEXT1));
+                in.skipBytes(1 + (1L << (format - Format.FIXEXT1)));
             }
         }
     }

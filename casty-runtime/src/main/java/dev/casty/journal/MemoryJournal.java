@@ -85,7 +85,7 @@ public final class MemoryJournal implements Journal {
         var known = kept.get(key);
         return known == null
                 ? sequence >= 1 && sequence <= forgotten + 1
-                : sequence == known.sequence + 1 || sequence == 1 && known.entries.isEmpty();
+                : sequence == known.sequence + 1 || (sequence == 1 && known.entries.isEmpty());
     }
 
     private void store(CommitEntry committed) {

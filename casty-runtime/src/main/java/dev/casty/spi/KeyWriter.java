@@ -107,7 +107,7 @@ public final class KeyWriter {
                 || character == DELETE
                 || character == ESCAPE
                 || character == '/'
-                || isComposite && character == SEPARATOR;
+                || (isComposite && character == SEPARATOR);
     }
 
     static String escape(String value, boolean isComposite) {

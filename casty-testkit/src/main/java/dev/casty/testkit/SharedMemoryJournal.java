@@ -79,7 +79,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
 
         boolean isNext(long number) {
-            return number == sequence + 1 || number == 1 && entries.isEmpty();
+            return number == sequence + 1 || (number == 1 && entries.isEmpty());
         }
 
         void add(@Nullable Claim claim, long number, Entry entry) {

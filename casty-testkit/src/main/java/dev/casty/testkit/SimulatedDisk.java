@@ -172,7 +172,7 @@ final class SimulatedDisk implements Journal {
             if (hasStalled()) {
                 scheduler.wakeDriver();
             }
-            return !hasStalled() || storesLastWrite && writes == writesAllowed + 1;
+            return !hasStalled() || (storesLastWrite && writes == writesAllowed + 1);
         }
 
         @Override

@@ -42,7 +42,7 @@ record Sampling(int samples, Duration timeLimit) {
     Samples take(Saturation load, SplittableRandom random, Source source) throws InterruptedException {
         var taken = new Samples();
         long startNanos = System.nanoTime();
-        while (taken.isEmpty() || taken.size() < samples && System.nanoTime() - startNanos < timeLimit.toNanos()) {
+        while (taken.isEmpty() || (taken.size() < samples && System.nanoTime() - startNanos < timeLimit.toNanos())) {
             Thread.sleep(Delay.randomPause(random));
             boolean loaded = load.hasWork();
             long sample = source.sample();

@@ -85,7 +85,7 @@ public final class Der {
     private static void writeArc(long arc, ByteArrayOutputStream out) {
         int groups = Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(arc) + 6) / 7);
         for (int i = groups - 1; i >= 0; i--) {
-            int bits = (int) (arc >>> 7 * i) & 0x7f;
+            int bits = (int) (arc >>> (7 * i)) & 0x7f;
             out.write(i == 0 ? bits : bits | 0x80);
         }
     }

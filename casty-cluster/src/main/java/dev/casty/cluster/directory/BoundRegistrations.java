@@ -122,7 +122,7 @@ final class BoundRegistrations {
     void persist(Registration registration) {
         var name = registration.name();
         var bucket = buckets.get(bucketOf(name));
-        if (!registration.encoded().bound() || registration.isGone() && !bucket.registrations.containsKey(name)) {
+        if (!registration.encoded().bound() || (registration.isGone() && !bucket.registrations.containsKey(name))) {
             return;
         }
         bucket.registrations.put(name, registration);

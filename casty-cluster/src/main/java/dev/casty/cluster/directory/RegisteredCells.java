@@ -78,9 +78,9 @@ public final class RegisteredCells implements HostedActors {
         if (registration == null
                 || registration.state() != Registration.State.ACTIVE
                 || !registration.host().equals(self)
-                || running != null
+                || (running != null
                         && running.version() == registration.version()
-                        && !running.cell().hasPassivated()) {
+                        && !running.cell().hasPassivated())) {
             return running == null ? null : running.cell();
         }
         try {

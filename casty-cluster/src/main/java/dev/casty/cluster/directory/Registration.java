@@ -38,7 +38,7 @@ public record Registration(String name, EncodedSpec encoded, Peer host, long ver
 
     /** Returns whether this entry supersedes another: the higher version wins, and then the lower host uid. */
     boolean overrides(Registration other) {
-        return version > other.version || version == other.version && host.uid() < other.host.uid();
+        return version > other.version || (version == other.version && host.uid() < other.host.uid());
     }
 
     boolean isGone() {

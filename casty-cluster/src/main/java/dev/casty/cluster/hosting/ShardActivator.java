@@ -150,8 +150,8 @@ public final class ShardActivator {
         // A copied state lacks its class if the actor has only refused a call.
         startsIncarnation |= stored.type().isEmpty();
         if (requested == null
-                || !startsIncarnation
-                        && (isSameSpec || !stored.type().equals(requested.type()) || actors.canCreate(stored))) {
+                || (!startsIncarnation
+                        && (isSameSpec || !stored.type().equals(requested.type()) || actors.canCreate(stored)))) {
             complete(
                     key, checkType(request, stored, () -> run(shard, request, requested == null ? stored : requested)));
             return;

@@ -80,7 +80,7 @@ final class ShardEvictions {
         }
 
         private int remaining() {
-            if (!isCurrent() || stage == Stage.WORKING && polling == null) {
+            if (!isCurrent() || (stage == Stage.WORKING && polling == null)) {
                 return 0;
             } else if (stage == Stage.STOPPING) {
                 return sizes.applyAsInt(shard);
@@ -117,7 +117,7 @@ final class ShardEvictions {
             if (!isCurrent() || stage != polledStage) {
                 return;
             }
-            if (isWorking || stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED) {
+            if (isWorking || (stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED)) {
                 polling = null;
                 loop.schedule(backoff.nextNanos(), () -> {
                     if (polledStage == Stage.WORKING) {

@@ -126,7 +126,7 @@ public final class ShardedEntry {
 
     /** Returns whether an actor of this class has changed something since it was created, and is not deleted. */
     public static boolean isStateOf(String type, List<Entry> stored) {
-        if (stored.isEmpty() || stored.size() == 1 && stored.getFirst().payload()[0] == CREATION) {
+        if (stored.isEmpty() || (stored.size() == 1 && stored.getFirst().payload()[0] == CREATION)) {
             return false;
         }
         var first = unwrap(stored.subList(0, 1));

@@ -48,7 +48,7 @@ public final class DeliveryTrailer {
 
     /** Returns the headers to send with an ask, including the generation and the terms of a delivery. */
     public static Map<String, String> headers(Map<String, String> others, @Nullable DeliveryPosition delivery) {
-        if (delivery == null || delivery.generation() < 0 && delivery.terms() == null && delivery.parking() == null) {
+        if (delivery == null || (delivery.generation() < 0 && delivery.terms() == null && delivery.parking() == null)) {
             return others;
         }
         var headers = new LinkedHashMap<String, String>();

@@ -154,7 +154,7 @@ public final class PeerLink implements ReliableSession.Effects {
 
     /** Sends such an item with headers for the peer's message listeners. */
     public boolean send(SentType type, Map<String, String> headers, Consumer<ByteBuf> writer) {
-        return headers.isEmpty() && types.isAnnounced(type)
+        return (headers.isEmpty() && types.isAnnounced(type))
                 ? send(writer)
                 : types.send(type, headers, writer, this::send);
     }
@@ -341,7 +341,7 @@ public final class PeerLink implements ReliableSession.Effects {
 
     private void scheduleTick() {
         long deadline = session.nextDeadline();
-        if (deadline == Long.MAX_VALUE || timer != null && timerAt <= deadline) {
+        if (deadline == Long.MAX_VALUE || (timer != null && timerAt <= deadline)) {
             return;
         }
         if (timer != null) {

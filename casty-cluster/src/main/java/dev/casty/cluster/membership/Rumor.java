@@ -15,6 +15,6 @@ public record Rumor(Peer peer, MemberStatus status, int incarnation, long accuse
             return false;
         }
         return incarnation > before.incarnation
-                || incarnation == before.incarnation && status.compareTo(before.status) > 0;
+                || (incarnation == before.incarnation && status.compareTo(before.status) > 0);
     }
 }

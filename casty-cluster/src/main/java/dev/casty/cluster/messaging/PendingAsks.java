@@ -69,7 +69,7 @@ public final class PendingAsks {
         }
 
         boolean remove(Entry entry) {
-            return slots.compareAndSet(slot(entry.number), entry, null) || smaller != null && smaller.remove(entry);
+            return slots.compareAndSet(slot(entry.number), entry, null) || (smaller != null && smaller.remove(entry));
         }
 
         void forEach(Consumer<Entry> action) {
@@ -100,7 +100,7 @@ public final class PendingAsks {
     /** An event reader waits for the next event, and a closing for the receiver's next entry. Both are repeated if lost. */
     private static boolean isHeld(PendingAsk ask) {
         var delivery = ask.delivery();
-        return ask.message() instanceof EventRequest || delivery != null && delivery.mayWait();
+        return ask.message() instanceof EventRequest || (delivery != null && delivery.mayWait());
     }
 
     /** Adds an ask and returns its id. */

@@ -94,10 +94,10 @@ final class JoinWait {
                 > Math.min(
                         timeoutNanos,
                         PERIODS_TO_BE_FOUND * config.protocolPeriod().toNanos());
-        return couldHaveBeenFound && seeds.isFirst()
+        return (couldHaveBeenFound && seeds.isFirst())
                 // An external store may still list dead nodes. Starting alone is safe there, and nodes keep searching.
-                || couldHaveBeenFound && !node.mode().hasFounders() && seeds.mayBeFirst()
-                || waited > timeoutNanos / DNS_WAIT_DIVISOR && seeds.isFirstOfThoseKnown()
-                || waited > timeoutNanos && seeds.mayBeFirst();
+                || (couldHaveBeenFound && !node.mode().hasFounders() && seeds.mayBeFirst())
+                || (waited > timeoutNanos / DNS_WAIT_DIVISOR && seeds.isFirstOfThoseKnown())
+                || (waited > timeoutNanos && seeds.mayBeFirst());
     }
 }

@@ -38,7 +38,7 @@ public final class ClusterStateForm implements StateForm {
     /** Excludes actors without replicas, which are stored under their paths in the plain format. */
     @Override
     public boolean covers(String key) {
-        return isShared(key) || !key.startsWith("/") && !ActorPaths.isClusterPath(key);
+        return isShared(key) || (!key.startsWith("/") && !ActorPaths.isClusterPath(key));
     }
 
     /** A shared journal stores actors in the replicated format, but without replica positions. */

@@ -131,7 +131,7 @@ final class NewestStateSelector {
             var relation = version.version().relationTo(newest.version());
             diverged |= relation == Relation.CONCURRENT;
             if (relation == Relation.NEWER
-                    || relation == Relation.CONCURRENT && version.version().isLaterThan(newest.version())) {
+                    || (relation == Relation.CONCURRENT && version.version().isLaterThan(newest.version()))) {
                 newest = version;
             }
         }

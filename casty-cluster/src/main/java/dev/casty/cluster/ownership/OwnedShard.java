@@ -60,7 +60,7 @@ public final class OwnedShard {
 
     /** Returns whether the shard is on its way to a new epoch, and has not got stuck. */
     public boolean isChanging() {
-        return reassigning || !primary.isOpen() && !timedOut;
+        return reassigning || (!primary.isOpen() && !timedOut);
     }
 
     /** Returns whether the current wait for the shard to open has timed out, and starts the next wait if so. */

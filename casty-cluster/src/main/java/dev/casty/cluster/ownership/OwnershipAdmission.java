@@ -64,8 +64,8 @@ final class OwnershipAdmission {
     boolean awaitsSurvey(RosterTracker roster) {
         return !isAdmitted
                 && (!roster.hasBeenRead()
-                        || !admits(roster.roster())
-                                && !roster.roster().stores().stream().allMatch(peers::isObserved));
+                        || (!admits(roster.roster())
+                                && !roster.roster().stores().stream().allMatch(peers::isObserved)));
     }
 
     /** Returns why this node must not take a shard from its recorded owner, which is 0 if there is none. */

@@ -178,7 +178,7 @@ public final class RosterTracker {
                 .isPresent();
         unreachableSince.forEach((store, since) -> {
             boolean isOverdue = isFirst && now - since > context.settings().replaceAfterNanos();
-            if (!busy && (isOverdue || network.isReplaced(store) && watches(store))) {
+            if (!busy && (isOverdue || (network.isReplaced(store) && watches(store)))) {
                 change(roster -> roster.without(store));
             }
         });

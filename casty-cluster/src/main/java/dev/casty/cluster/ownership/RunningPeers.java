@@ -53,6 +53,6 @@ final class RunningPeers {
         var last = observations.get(store);
         return last == null
                 || isRunning(store)
-                || last.quietSurveys() < SURVEYS_TO_DECIDE && !last.lease().ended();
+                || (last.quietSurveys() < SURVEYS_TO_DECIDE && !last.lease().ended());
     }
 }

@@ -51,7 +51,7 @@ public final class StartupReadiness {
     }
 
     public void update() {
-        ready = ready || owners.lease().wasHeld() && owners.roster().contains(storageId) && !isWaiting.getAsBoolean();
+        ready = ready || (owners.lease().wasHeld() && owners.roster().contains(storageId) && !isWaiting.getAsBoolean());
         pending = !ready && !stopped && hasMajority.getAsBoolean();
     }
 

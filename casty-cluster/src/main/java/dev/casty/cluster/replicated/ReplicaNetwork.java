@@ -60,7 +60,7 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
     public void send(long storageId, ReplicationMessage message) {
         var link = linkTo(storageId);
         boolean fits = !(message instanceof ReplicationMessage.Write write)
-                || link != null && limit.allows(link, write.key(), write.entries());
+                || (link != null && limit.allows(link, write.key(), write.entries()));
         if (link != null && fits) {
             link.bulk()
                     .send(

@@ -105,7 +105,7 @@ public final class ActorLookups<T> implements ActorLocator {
     /** Schedules a retry and returns true, unless the lookup has timed out or is no longer needed. */
     public boolean retry(NamedTarget target) {
         Long startTime = startTimes.get(target);
-        if (startTime != null && loop.nanoTime() - startTime > timeoutNanos || !target.isAwaited()) {
+        if ((startTime != null && loop.nanoTime() - startTime > timeoutNanos) || !target.isAwaited()) {
             return false;
         }
         loop.schedule(RETRY_NANOS, () -> locate(target));

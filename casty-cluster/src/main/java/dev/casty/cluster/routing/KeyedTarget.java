@@ -45,7 +45,7 @@ final class KeyedTarget extends ClusteredTarget {
     private @Nullable PeerLink ownerFor(Object element) {
         var owner = shard.ownerFor(type());
         // Any node accepts a request to wait for events, so a former owner would not correct the route.
-        if (owner == null || element instanceof PendingAsk ask && ask.message() instanceof EventRequest) {
+        if (owner == null || (element instanceof PendingAsk ask && ask.message() instanceof EventRequest)) {
             return null;
         }
         var own = existing();

@@ -104,7 +104,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     private boolean deliver(Object destination, Object element) {
         if (destination instanceof PeerLink link) {
             // An ask that times out during backpressure need not be sent.
-            return !(element instanceof ActorCommand) && !link.backpressure().await(address(), this, element)
+            return (!(element instanceof ActorCommand) && !link.backpressure().await(address(), this, element))
                     || send(link, element);
         }
         if (!(destination instanceof HostedActor cell) || cell.isTerminating()) {
@@ -151,7 +151,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     /** Returns whether local senders may use the shard's route, which leads to the given owner. */
     boolean yieldTo(PeerLink owner) {
-        return route.isBypassed() || route.destination() == owner && route.yieldTo(owner);
+        return route.isBypassed() || (route.destination() == owner && route.yieldTo(owner));
     }
 
     @Override
@@ -267,7 +267,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
                 request instanceof EventRequest.Read read && read.createsActor();
             case PendingAsk ask ->
                 ask.delivery() == null
-                        || ask.delivery().number() != 0 && !ask.delivery().isToExisting();
+                        || (ask.delivery().number() != 0 && !ask.delivery().isToExisting());
             default -> true;
         };
     }
@@ -400,8 +400,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     /** Reports that the actor is now on the given process, or on none if it is null. */
     public void moved(@Nullable Peer host) {
         var known = route.location();
-        if (known instanceof PeerLink link && !link.peer().equals(host)
-                || known instanceof HostedActor && !context.self().equals(host)) {
+        if ((known instanceof PeerLink link && !link.peer().equals(host))
+                || (known instanceof HostedActor && !context.self().equals(host))) {
             route.invalidate(known);
         }
     }

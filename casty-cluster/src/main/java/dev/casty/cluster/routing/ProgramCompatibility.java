@@ -195,7 +195,7 @@ public final class ProgramCompatibility {
     private static boolean accepts(ActorType<?, ?> type, Collection<String> constructors, String signature) {
         var sent = ConstructorSignature.parse(signature);
         return ConstructorSignature.bestMatch(constructors, sent).isPresent()
-                || type.key() != null && sent.renamedIn(constructors).isPresent();
+                || (type.key() != null && sent.renamedIn(constructors).isPresent());
     }
 
     /** Returns whether all the given nodes have sent their announcements. */

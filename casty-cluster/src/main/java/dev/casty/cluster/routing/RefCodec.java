@@ -131,7 +131,7 @@ public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier
         // Resolve by path if the ref is from an earlier run of this node, or to a child of a clustered actor that now
         // runs here.
         return peer.address().equals(self.address())
-                        || isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning()
+                        || (isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning())
                 ? known
                 : new RemoteTarget(
                         context,
@@ -168,7 +168,7 @@ public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier
             return adopted;
         }
         boolean isPath = name.startsWith("/")
-                || ShardedName.isKey(name) && ShardedName.parse(name).isChild();
+                || (ShardedName.isKey(name) && ShardedName.parse(name).isChild());
         return isInState() && isPath ? byPath(name, type) : targets.get().refTarget(name, type);
     }
 

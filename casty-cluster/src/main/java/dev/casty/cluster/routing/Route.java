@@ -454,8 +454,10 @@ final class Route {
     synchronized boolean hasOlderMessages(HostedActor current) {
         return destination != current
                 && (!target.isSharded()
-                        || buffer != null
-                                && (buffer.barriers().holdsOtherNodes() || buffer.hasLeftover() || buffer.isBlocked()));
+                        || (buffer != null
+                                && (buffer.barriers().holdsOtherNodes()
+                                        || buffer.hasLeftover()
+                                        || buffer.isBlocked())));
     }
 
     /** See {@link NamedTarget#waitIfBlocked}. */
@@ -465,12 +467,12 @@ final class Route {
 
     synchronized boolean leadsElsewhere() {
         return location instanceof PeerLink
-                || buffer != null && buffer.barriers().hasRemote();
+                || (buffer != null && buffer.barriers().hasRemote());
     }
 
     /** Returns whether a message that has reached this node for the actor may not have been handled yet. */
     synchronized boolean mayHaveMessages() {
-        return buffer != null || location != null && !(location instanceof HostedActor local && local.isIdle());
+        return buffer != null || (location != null && !(location instanceof HostedActor local && local.isIdle()));
     }
 
     /** Returns the actor's last known location, or null. */

@@ -179,7 +179,7 @@ final class RouteBuffer {
     boolean isBlocked() {
         return forwarded >= MAX_WAITING
                 || forwardedBytes >= MAX_FORWARDED_BYTES
-                || isMailboxFull && (forwarded > 0 || !leftover.isEmpty());
+                || (isMailboxFull && (forwarded > 0 || !leftover.isEmpty()));
     }
 
     /** See {@link Forwarder#waitIfBlocked}. */

@@ -29,7 +29,7 @@ final class RetransmitQueue {
     @Nullable
     Chunk next() {
         var first = waiting.peek();
-        if (first == null || sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW_BYTES) {
+        if (first == null || (sentBytes > 0 && sentBytes + first.bytes().readableBytes() > WINDOW_BYTES)) {
             return null;
         }
         sent.add(waiting.remove());

@@ -154,7 +154,7 @@ public final class ScopeExchange {
     /** Reports whether no member stores this actor's kind of name in another scope. False means that one may. */
     void isOnlyScope(String path, Consumer<Boolean> result) {
         var used = ScopedKind.of(path);
-        if (used == null || own.contains(used) && !own.hasRoomFor(used.kind())) {
+        if (used == null || (own.contains(used) && !own.hasRoomFor(used.kind()))) {
             result.accept(false);
             return;
         }

@@ -99,7 +99,7 @@ public final class PeerStorages {
     public Set<Long> remainingIds(LongPredicate onRoster) {
         return peers.entrySet().stream()
                 .filter(each ->
-                        isActive(each.getKey()) && onRoster.test(each.getKey()) || view.isStalled(each.getValue()))
+                        (isActive(each.getKey()) && onRoster.test(each.getKey())) || view.isStalled(each.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -31,8 +31,8 @@ public final class Token {
     /** Basic credentials, and any that identify a user, may be meant for the application instead. */
     static boolean isOfferedBy(HttpCall call) {
         return !call.header(HEADER).isEmpty()
-                || call.user().isEmpty()
-                        && call.header("Authorization").toLowerCase(Locale.ROOT).startsWith("bearer ");
+                || (call.user().isEmpty()
+                        && call.header("Authorization").toLowerCase(Locale.ROOT).startsWith("bearer "));
     }
 
     boolean isCarriedBy(HttpCall call) {

@@ -30,7 +30,7 @@ public final class DatabaseCheck {
     private record Identity(String server, String database, long systemId) {
         boolean matches(Identity other) {
             return server.equals(other.server)
-                    || database.equals(other.database) && systemId == other.systemId && systemId != UNKNOWN_SYSTEM;
+                    || (database.equals(other.database) && systemId == other.systemId && systemId != UNKNOWN_SYSTEM);
         }
     }
 

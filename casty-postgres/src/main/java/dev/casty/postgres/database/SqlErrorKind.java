@@ -51,8 +51,8 @@ public enum SqlErrorKind {
             return FULL;
         }
         var errorClass = state.substring(0, 2);
-        boolean isOutage = OUTAGE_CLASSES.contains(errorClass) && !state.equals(OUT_OF_MEMORY)
-                || NAME_CLASSES.contains(errorClass) && !isRaisedInFunction(error);
+        boolean isOutage = (OUTAGE_CLASSES.contains(errorClass) && !state.equals(OUT_OF_MEMORY))
+                || (NAME_CLASSES.contains(errorClass) && !isRaisedInFunction(error));
         return isOutage ? UNAVAILABLE : REFUSED;
     }
 

@@ -235,7 +235,7 @@ final class Committer implements AutoCloseable {
         if (outcome.written()) {
             lease.confirm(lease.confirmedBatches() + 1);
             return true;
-        } else if (outcome.outOfSequence().isEmpty() && outcome.superseded().isEmpty() || !session.heartbeat()) {
+        } else if ((outcome.outOfSequence().isEmpty() && outcome.superseded().isEmpty()) || !session.heartbeat()) {
             // Lost commits also make entries look misplaced, so the counter is checked before any is refused.
             throw leaseChanged();
         }

@@ -148,7 +148,7 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     private long nanosUntilHeartbeat() {
-        boolean isRecovering = !heldBack.isEmpty() || !committer.isAvailable() && committer.terminalFailure() == null;
+        boolean isRecovering = !heldBack.isEmpty() || (!committer.isAvailable() && committer.terminalFailure() == null);
         return lastHeartbeat
                 + (isRecovering ? RECONNECT_INTERVAL_NANOS : committer.heartbeatNanos(heartbeatNanos))
                 - System.nanoTime();

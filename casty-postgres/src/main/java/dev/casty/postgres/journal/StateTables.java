@@ -63,7 +63,7 @@ public final class StateTables {
         var tableParameters = new HashMap<>(Map.of("schema", "", "prefix", "casty_"));
         var query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
         var user = uri.getRawUserInfo();
-        if (query.contains("password=") || user != null && user.contains(":")) {
+        if (query.contains("password=") || (user != null && user.contains(":"))) {
             throw new IllegalArgumentException(
                     "the URL must not contain a password, because other users can see it in the"
                             + " process list. Set PGPASSWORD, or add the password to ~/.pgpass");

@@ -62,7 +62,7 @@ enum ContainerKind {
                 from == OPTIONAL
                         || from == SET
                         || from == LIST
-                        || from == BYTES && WIDER_THAN_BYTES.contains(read.text());
+                        || (from == BYTES && WIDER_THAN_BYTES.contains(read.text()));
             case NONE -> false;
         };
     }

@@ -36,7 +36,7 @@ public record NullMarks(Evolution evolution) {
     }
 
     private Fact marked(Fact fact) {
-        if (fact.isNothing() || fact.verb() != Verb.KEEPS && fact.verb() != Verb.HAS) {
+        if (fact.isNothing() || (fact.verb() != Verb.KEEPS && fact.verb() != Verb.HAS)) {
             return fact;
         }
         var holder = fact.verb() == Verb.KEEPS ? evolution.className() : fact.subject();
@@ -87,7 +87,7 @@ public record NullMarks(Evolution evolution) {
     }
 
     private static boolean losesNull(SchemaType written, Nullability read) {
-        return written.isNullable() && read.rejectsNull()
+        return (written.isNullable() && read.rejectsNull())
                 || IntStream.range(0, written.arguments().size())
                         .anyMatch(each -> losesNull(written.arguments().get(each), read.argument(each)));
     }

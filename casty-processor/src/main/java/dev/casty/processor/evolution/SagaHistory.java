@@ -34,12 +34,12 @@ record SagaHistory(Evolution evolution) {
     /** Returns whether this release is the first that runs a step, which an earlier one may have had as retired. */
     boolean isAdded(Step step) {
         var recorded = recorded(step);
-        return !step.isRetired() && (!recorded.exists() || wasRetired(step) && !wasActive(step));
+        return !step.isRetired() && (!recorded.exists() || (wasRetired(step) && !wasActive(step)));
     }
 
     /** Returns whether a step is retired although no release has run it, which prepares a rollback of the next release. */
     boolean isStaged(Step step) {
-        return step.isRetired() && (!recorded(step).exists() || wasRetired(step) && !wasActive(step));
+        return step.isRetired() && (!recorded(step).exists() || (wasRetired(step) && !wasActive(step)));
     }
 
     boolean isNewlyRetired(Step step) {

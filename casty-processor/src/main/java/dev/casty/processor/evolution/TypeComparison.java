@@ -196,7 +196,7 @@ final class TypeComparison {
         }
         for (int i = 0; i < from.size(); i++) {
             boolean isKey = ContainerKind.of(read) == ContainerKind.SET
-                    || ContainerKind.of(read) == ContainerKind.MAP && i == 0;
+                    || (ContainerKind.of(read) == ContainerKind.MAP && i == 0);
             var incompatibility = incompatibility(from.get(i), to.get(i), use.ofElement(isKey));
             if (incompatibility.isPresent()) {
                 return incompatibility;

@@ -126,8 +126,8 @@ public record UnmigratedMessageRule(ActorModel actor, Schema before, Schema now)
 
     private boolean isOfCasty(SchemaType type) {
         return type.name().startsWith(SAGA_API)
-                || !actor.steps().isEmpty()
-                        && type.name().startsWith(actor.name().reflectionName() + "$");
+                || (!actor.steps().isEmpty()
+                        && type.name().startsWith(actor.name().reflectionName() + "$"));
     }
 
     /** Returns the old values in a class, and the numbers in its stored reply. */

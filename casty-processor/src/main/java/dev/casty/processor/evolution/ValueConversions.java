@@ -44,7 +44,7 @@ final class ValueConversions {
         var to = boxed(read);
         return from.equals(to)
                 || WIDER.getOrDefault(from, Set.of()).contains(to)
-                || TEXTS.contains(from) && to.equals(TEXT);
+                || (TEXTS.contains(from) && to.equals(TEXT));
     }
 
     /** Returns whether nodes of the previous version try to read the new type. */

@@ -29,7 +29,7 @@ final class ActorIndexWriter {
         files.add(reflection(actor, table));
         if (InjectionWriter.hasRequiredDependency(actor)
                 || !actor.views().isEmpty()
-                || actor.emits() instanceof EventModel.Emits emits && emits.isLogged()) {
+                || (actor.emits() instanceof EventModel.Emits emits && emits.isLogged())) {
             files.add(listing(actor, "requiring", table));
         }
         return files;

@@ -97,7 +97,7 @@ final class EclipseRevisions {
     private boolean isStale(InputsClass inputs, Compilation compilation) {
         return !requested.contains(inputs.name())
                 && (inputs.inputs().stream().anyMatch(each -> each.hasChanged(compilation))
-                        || !inputs.isComplete() && retries.merge(inputs.name(), 1, Integer::sum) <= MAX_RETRIES);
+                        || (!inputs.isComplete() && retries.merge(inputs.name(), 1, Integer::sum) <= MAX_RETRIES));
     }
 
     /** Only javac generates these, so nothing in Eclipse would update or delete one that a Maven build has left. */

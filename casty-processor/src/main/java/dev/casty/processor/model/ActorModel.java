@@ -206,7 +206,7 @@ public record ActorModel(
                 .map(ProvidedParameter::parameter)
                 .filter(each -> each.type().equals(field.type()))
                 .anyMatch(each ->
-                        each.name().equals(field.name()) || field.isFinal() && !JdkTypes.isCollection(field.type()));
+                        each.name().equals(field.name()) || (field.isFinal() && !JdkTypes.isCollection(field.type())));
     }
 
     /** Returns the hooks of one kind. A valid actor has at most one. */

@@ -175,7 +175,7 @@ public record SagaModel(
 
         /** Returns whether it is a point of no return, regardless of its body and of the steps that ran before it. */
         public boolean isAlwaysFinal() {
-            return isPointOfNoReturn || contract != null && lacksUndo() && !isOptional;
+            return isPointOfNoReturn || (contract != null && lacksUndo() && !isOptional);
         }
 
         public boolean sharesConditionWith(Step other) {
@@ -199,10 +199,10 @@ public record SagaModel(
     /** Returns whether a saga can't be undone after a step, either by declaration or because only earlier steps could be. */
     public static boolean isFinal(List<Step> steps, Step step) {
         return step.isAlwaysFinal()
-                || step.lacksUndo()
+                || (step.lacksUndo()
                         && !step.isOptional()
                         && step.effects().reach() != Reach.NONE
-                        && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null);
+                        && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null));
     }
 
     /** Returns the final steps that can be the first one that a new saga runs. */

@@ -43,7 +43,7 @@ public final class KeyReader {
         var prefix = text(actor, annotation, "value");
         var idle = text(actor, annotation, "idle");
         if (prefix.isEmpty()
-                || idle.isEmpty() && Annotations.value(annotation, "idle").isPresent()) {
+                || (idle.isEmpty() && Annotations.value(annotation, "idle").isPresent())) {
             types.markUnresolved();
         }
         var origin = Origin.of(actor, annotation);
@@ -82,7 +82,7 @@ public final class KeyReader {
     private static boolean keeps(VariableElement field, VariableElement parameter) {
         var type = field.asType().toString();
         boolean mayBeCopy = field.asType().getKind() == TypeKind.ARRAY
-                || type.contains("java.util.") && !type.equals(UUID.class.getName());
+                || (type.contains("java.util.") && !type.equals(UUID.class.getName()));
         return field.getModifiers().contains(Modifier.FINAL)
                 && field.getSimpleName().contentEquals(parameter.getSimpleName())
                 && type.equals(parameter.asType().toString())

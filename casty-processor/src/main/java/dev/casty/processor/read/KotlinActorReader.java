@@ -221,8 +221,8 @@ final class KotlinActorReader {
     /** Recognizes the names that kapt invents, and those of a class file that a Java component can't have. */
     private static boolean isRenamed(String parameter, Function function) {
         return !SourceVersion.isName(parameter)
-                || parameter.matches("\\$this\\$.*|p\\d+_.*")
-                        && !function.parameterNames().contains(parameter);
+                || (parameter.matches("\\$this\\$.*|p\\d+_.*")
+                        && !function.parameterNames().contains(parameter));
     }
 
     /** A handler that doesn't return {@code Unit} still works with the reply type Object, but a hook never does. */

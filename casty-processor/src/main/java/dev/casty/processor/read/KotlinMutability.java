@@ -80,7 +80,7 @@ final class KotlinMutability {
     }
 
     private Optional<String> ofClass(String name) {
-        if (MUTABLE.matcher(name).matches() || name.startsWith("java.") && isSubtype(name, COLLECTIONS)) {
+        if (MUTABLE.matcher(name).matches() || (name.startsWith("java.") && isSubtype(name, COLLECTIONS))) {
             return Optional.of(name.substring(name.lastIndexOf('.') + 1) + " is a mutable type");
         }
         if (LIBRARY.matcher(name).matches() || isSubtype(name, REFS) || !seen.add(name)) {

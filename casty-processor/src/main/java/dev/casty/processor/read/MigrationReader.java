@@ -116,7 +116,7 @@ public record MigrationReader(TypeReader types, MethodReader methods, TypeTableR
     private static boolean mayBeDurableActor(TypeElement type) {
         return Annotations.anyUnknown(type)
                 || Sagas.isSaga(type)
-                || Annotations.has(type, KnownTypes.ACTOR) && Annotations.has(type, KnownTypes.DURABLE);
+                || (Annotations.has(type, KnownTypes.ACTOR) && Annotations.has(type, KnownTypes.DURABLE));
     }
 
     /** Kotlin compiles a {@code @JvmStatic} function into both the companion object and its enclosing class. */

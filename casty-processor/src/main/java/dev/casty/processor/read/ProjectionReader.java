@@ -146,7 +146,7 @@ public final class ProjectionReader {
         }
         var components = element.getRecordComponents();
         return components.size() > 1
-                || seen.add(element) && components.stream().anyMatch(each -> isCompositeRecord(each.asType(), seen));
+                || (seen.add(element) && components.stream().anyMatch(each -> isCompositeRecord(each.asType(), seen)));
     }
 
     private List<TypeElement> classes(TypeElement annotated, ClassName annotation, String member) {

@@ -173,7 +173,7 @@ public final class SagaReader {
         var copies = new ArrayList<AnnotationSpec>();
         for (var each : saga.getAnnotationMirrors()) {
             var name = nameOf(each);
-            if (name.packageName().equals(Sagas.SAGA.packageName()) && !name.equals(Sagas.SAGA)
+            if ((name.packageName().equals(Sagas.SAGA.packageName()) && !name.equals(Sagas.SAGA))
                     || name.equals(ClassName.get(SuppressWarnings.class))) {
                 var copy = copy(each).toBuilder();
                 if (name.equals(KeyReader.KEYED)

@@ -96,7 +96,7 @@ public record UnpersistedChangeReader(Compilation compilation, TypeElement type,
                 .anyMatch(each -> each.name().equals(save.name()) && each.body().equals(returnsField))) {
             return firstChange(field, Reason.NULL_NOT_LOADED, code -> assignsNull(code, field));
         }
-        if (isSeen || !hasSource && !isDeclaredBelow(field, save.declaredIn())) {
+        if (isSeen || (!hasSource && !isDeclaredBelow(field, save.declaredIn()))) {
             return Optional.empty();
         }
         var uses = new FieldUses(

@@ -62,7 +62,7 @@ final class KotlinAdvice {
                     .help("declare it as @JvmField var, without private or custom accessors;", EXEMPT);
         }
         if (element.getKind() == ElementKind.METHOD
-                && (code == Code.STATIC_HANDLER || code == Code.MISPLACED_ANNOTATION && isInCompanion(element))) {
+                && (code == Code.STATIC_HANDLER || (code == Code.MISPLACED_ANNOTATION && isInCompanion(element)))) {
             return replaced(violation, violation.summary())
                     .help("move it from the companion object to the actor's class");
         }

@@ -85,8 +85,8 @@ final class SchemaText {
     private Stream<String> lines(Fact fact) {
         var comments = lines.stream()
                 .filter(each -> each.fact().equals(fact)
-                        || fact.verb() == Verb.HAD
-                                && fact.type().equals(each.fact().toString()))
+                        || (fact.verb() == Verb.HAD
+                                && fact.type().equals(each.fact().toString())))
                 .flatMap(each -> each.comments().stream())
                 .distinct();
         return Stream.concat(comments, Stream.of(fact.toString()));

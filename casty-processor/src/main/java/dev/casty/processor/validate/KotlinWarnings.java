@@ -45,7 +45,7 @@ public record KotlinWarnings(ActorModel actor) {
         return actor.serializability().serializedTypes(root).stream()
                 .flatMap(type -> actor.types().dataClass(type).stream()
                         .flatMap(data -> data.derived().stream())
-                        .filter(each -> !each.isVerified(actor.types()) || isState && !each.isInherited())
+                        .filter(each -> !each.isVerified(actor.types()) || (isState && !each.isInherited()))
                         .map(each -> derived(type, each)));
     }
 

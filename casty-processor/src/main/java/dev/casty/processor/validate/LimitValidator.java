@@ -39,7 +39,7 @@ public final class LimitValidator {
                     limit,
                     "its name is \"" + limit.name() + "\"",
                     "use up to 64 ASCII letters, digits, dots, underscores and hyphens");
-        } else if (limit.concurrent() < 0 || limit.starts() < 0 || limit.concurrent() == 0 && limit.starts() == 0) {
+        } else if (limit.concurrent() < 0 || limit.starts() < 0 || (limit.concurrent() == 0 && limit.starts() == 0)) {
             return invalid(
                     limit, "it needs a positive number, and none may be negative", "set concurrent, starts or both");
         } else if (limit.periodMillis() <= 0) {

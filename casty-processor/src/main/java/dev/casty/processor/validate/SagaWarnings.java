@@ -163,7 +163,7 @@ public final class SagaWarnings {
         var reversal = step.undoEffects();
         if (isPastPointOfNoReturn(step) && !step.isOptional()) {
             return Optional.empty();
-        } else if ((effects.has(Trait.LOOPS_OVER_SERVICE) || !hasContract && effects.has(Trait.ASKS_SEVERAL))
+        } else if ((effects.has(Trait.LOOPS_OVER_SERVICE) || (!hasContract && effects.has(Trait.ASKS_SEVERAL)))
                 && effects.has(Trait.REFUSES)
                 && !effects.has(Trait.INVOKES_ITS_UNDO)) {
             return warn(
@@ -235,17 +235,17 @@ public final class SagaWarnings {
         }
         return !Collections.disjoint(effects.asked(), reversal.receivers())
                 && (!effects.has(Trait.MESSAGES_ACTORS)
-                        || !effects.receivers().isEmpty()
-                                && Collections.disjoint(effects.asked(), effects.receivers()));
+                        || (!effects.receivers().isEmpty()
+                                && Collections.disjoint(effects.asked(), effects.receivers())));
     }
 
     /** A saga that waits can be canceled, even if the wait is optional or has no timeout. */
     private static boolean canUndoSaga(Step later) {
         return later.kind() != Kind.STEP
-                || !later.isOptional()
+                || (!later.isOptional()
                         && (later.timeout() != null
                                 || later.effects().has(Trait.HAS_EFFECT)
-                                || later.effects().has(Trait.REFUSES));
+                                || later.effects().has(Trait.REFUSES)));
     }
 
     private boolean isPastPointOfNoReturn(Step later) {
@@ -255,8 +255,8 @@ public final class SagaWarnings {
     /** The runtime infers a point of no return from the steps that a saga has completed, not from those it has skipped. */
     private boolean isFinal(Step candidate) {
         return candidate.isAlwaysFinal()
-                || SagaModel.isFinal(steps, candidate)
-                        && certainlyBefore(candidate).anyMatch(each -> each.undo() != null);
+                || (SagaModel.isFinal(steps, candidate)
+                        && certainlyBefore(candidate).anyMatch(each -> each.undo() != null));
     }
 
     private Stream<Step> certainlyBefore(Step later) {

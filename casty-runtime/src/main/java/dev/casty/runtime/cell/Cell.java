@@ -579,7 +579,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
     @Override
     @SuppressWarnings("EqualsIncompatibleType") // the path decides, so that the relation is symmetric
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof HostedPath stored && stored.equals(this);
+        return this == other || (other instanceof HostedPath stored && stored.equals(this));
     }
 
     @Override

@@ -117,9 +117,9 @@ final class CellEffects implements EffectHost {
     /** Only its parent can create a child, and an erasure removes the constructor arguments. */
     private static boolean canBeginIncarnation(Cell cell) {
         return cell.isKeyed()
-                || cell.parent() == null
+                || (cell.parent() == null
                         && !cell.wasErased()
-                        && (cell.isClustered() || StoredSpecs.ownIfEncodable(cell) != null);
+                        && (cell.isClustered() || StoredSpecs.ownIfEncodable(cell) != null));
     }
 
     /** Passes the wake time of an entry that is being written to the system's waker, and notifies the effects. */
@@ -152,7 +152,7 @@ final class CellEffects implements EffectHost {
         var child = durable.cell();
         var root = child.root();
         var effects = durable.effectsIfAny();
-        if (root.isClustered() || !root.plan().durable() || effects != null && !effects.isNewReport(hasReminders)) {
+        if (root.isClustered() || !root.plan().durable() || (effects != null && !effects.isNewReport(hasReminders))) {
             return;
         }
         var path = child.path();

@@ -106,7 +106,7 @@ public final class CellRepairs {
             var persistence = loaded(cell);
             if (persistence == null
                     || !cell.isRunning()
-                    || erases && cell.instanceIfAny() == null && persistence.exists()) {
+                    || (erases && cell.instanceIfAny() == null && persistence.exists())) {
                 result.complete(NOT_RUNNING);
                 return;
             }
@@ -125,7 +125,7 @@ public final class CellRepairs {
     public static CompletableFuture<String> eraseRelayed(Cell cell, String receiver) {
         return betweenMessages(cell::runWithLease, result -> {
             var persistence = loaded(cell);
-            if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
+            if (persistence == null || !cell.isRunning() || (cell.instanceIfAny() == null && persistence.exists())) {
                 result.complete(NOT_RUNNING);
                 return;
             }

@@ -100,7 +100,7 @@ final class Dormancy {
             case StateMergeRequest versions -> cell.reject(versions);
             // A local ref ends with its incarnation, but a clustered ref addresses the name.
             default -> {
-                if (cell.isClustered() || cell.isKeyed() && isMessage(element)) {
+                if (cell.isClustered() || (cell.isKeyed() && isMessage(element))) {
                     reviveFor(cell, element);
                 } else {
                     cell.reject(element);

@@ -112,7 +112,7 @@ final class LeaseGate {
         if (stage != Stage.ACTIVE) {
             guard.validated(Tenure.NONE); // so that nothing enters after the last batch
             return;
-        } else if (isWanted || !tasks.isEmpty() && !hasHandedOver()) {
+        } else if (isWanted || (!tasks.isEmpty() && !hasHandedOver())) {
             guard.request(() -> betweenMessages(this::resume));
             return;
         } else if (!tasks.isEmpty()) {
@@ -144,22 +144,23 @@ final class LeaseGate {
         var effects = durable.effectsIfAny();
         return UnfinishedWork.has(cell, Work.OWED_REPLY)
                 || UnfinishedWork.has(cell, Work.CALLBACK)
-                || effects != null && effects.hasWaitingAttempts()
+                || (effects != null && effects.hasWaitingAttempts())
                 || cell.is(CellState.THROTTLED);
     }
 
     /** Whether something that exists only in this process waits for a change, which another instance may make. */
     private boolean isAwaited() {
         return hasCaller()
-                || UnfinishedWork.has(cell, Work.STASHED)
+                || (UnfinishedWork.has(cell, Work.STASHED)
                         && cell.ensureStash()
                                 .elements()
-                                .anyMatch(each -> !(each instanceof Input input && input.endsWithInstance()));
+                                .anyMatch(each -> !(each instanceof Input input && input.endsWithInstance())));
     }
 
     /** Whether a message or a task waits for the activation to resume, or may be able to continue if it does. */
     boolean hasWaiters() {
-        return stage == Stage.ACTIVE && (isWanted || guard.isInDoubt() && guard.tenure.others() != null && isAwaited());
+        return stage == Stage.ACTIVE
+                && (isWanted || (guard.isInDoubt() && guard.tenure.others() != null && isAwaited()));
     }
 
     private void watch() {
@@ -276,7 +277,7 @@ final class LeaseGate {
     boolean beforeStop() {
         if (stage == Stage.ACTIVE && !guard.mayAct()) {
             boolean needsState =
-                    cell.type().hasStopHook() || durable.owesReplies() || !cell.isKeyed() && !cell.isStopping();
+                    cell.type().hasStopHook() || durable.owesReplies() || (!cell.isKeyed() && !cell.isStopping());
             try {
                 if (needsState && cell.instanceIfAny() != null && revalidateForStop()) {
                     return true;

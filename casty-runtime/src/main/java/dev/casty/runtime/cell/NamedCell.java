@@ -383,7 +383,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     @Override
     public final boolean awaitBriefly(BooleanSupplier done) {
         var durable = durability();
-        return durable == null || durable.output().helpJournal(done)
+        return (durable == null || durable.output().helpJournal(done))
                 ? environment.dispatcher().awaitBriefly(done)
                 : done.getAsBoolean();
     }

@@ -232,7 +232,7 @@ public final class PathTarget implements HostedPath {
             ancestor = next;
             next = Children.named(ancestor, names.get(depth));
         }
-        if (next != null || ancestor == null || buffered == null && ancestor.isOnOwnThread()) {
+        if (next != null || ancestor == null || (buffered == null && ancestor.isOnOwnThread())) {
             return null;
         }
         return ancestor.currentWait() instanceof MessageWait blocked ? blocked : null;

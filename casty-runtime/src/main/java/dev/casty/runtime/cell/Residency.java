@@ -181,8 +181,8 @@ final class Residency extends Resident {
      */
     private boolean reliesOnIdleTime() {
         var passivation = cell.cold().passivation;
-        return cell.type().hasStopHook() && cell.instanceIfAny() != null
-                || !wasDue && passivation != null && passivation.idleNanos() > DEFAULT_IDLE_NANOS;
+        return (cell.type().hasStopHook() && cell.instanceIfAny() != null)
+                || (!wasDue && passivation != null && passivation.idleNanos() > DEFAULT_IDLE_NANOS);
     }
 
     /** A dormant cell stops by itself. An actor that is still due would be woken again at once, and so on forever. */

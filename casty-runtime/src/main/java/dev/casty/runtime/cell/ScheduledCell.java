@@ -246,7 +246,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         do {
             top = systemMail;
         } while (!SYSTEM_MAIL.compareAndSet(this, top, new SystemMessage.Link(message, top)));
-        boolean maySubmit = tryWake() || suspended && SUSPENDED.compareAndSet(this, true, false);
+        boolean maySubmit = tryWake() || (suspended && SUSPENDED.compareAndSet(this, true, false));
         if (maySubmit && !(is(CellState.PASSIVATED) && reactivate())) {
             environment().dispatcher().execute(this);
         }
@@ -367,7 +367,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         if (durable != null) {
             durable.input().afterBatch();
         }
-        if (state == CellState.RUNNING && !isHeldUp || isStopped()) {
+        if ((state == CellState.RUNNING && !isHeldUp) || isStopped()) {
             if (needsAnotherBatch()) {
                 environment().dispatcher().executeLater(this);
             }
@@ -411,16 +411,16 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     /** If this returns false, the cell has become idle. */
     private boolean needsAnotherBatch() {
-        return hasCold() && hasUnstashed() || !tryBecomeIdle();
+        return (hasCold() && hasUnstashed()) || !tryBecomeIdle();
     }
 
     /** As soon as the cell is idle, another thread may run it, so only thread-safe state is read after that point. */
     private boolean tryBecomeIdle() {
-        if (systemMail != null || isBounded() && !boundedQueue().isEmpty() || !tryIdle()) {
+        if (systemMail != null || (isBounded() && !boundedQueue().isEmpty()) || !tryIdle()) {
             return false;
         }
         // A sender that added a message just before the cell became idle has not submitted it.
-        boolean hasMail = systemMail != null || isBounded() && !boundedQueue().isEmpty();
+        boolean hasMail = systemMail != null || (isBounded() && !boundedQueue().isEmpty());
         return !hasMail || !tryWake();
     }
 

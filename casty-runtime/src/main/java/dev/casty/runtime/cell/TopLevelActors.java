@@ -45,7 +45,7 @@ public final class TopLevelActors {
     }
 
     private static int sizeOf(int table) {
-        return 1 << FIRST_SIZE_BITS + table;
+        return 1 << (FIRST_SIZE_BITS + table);
     }
 
     /** Returns the actor with this name, or null. */
@@ -58,9 +58,9 @@ public final class TopLevelActors {
     public boolean addIfFree(Cell cell) {
         var entry = named.putIfAbsent(cell.name(), cell);
         return entry == null
-                || entry instanceof PassivatedActor passivated
+                || (entry instanceof PassivatedActor passivated
                         && passivated.refersTo(null)
-                        && named.replace(cell.name(), passivated, cell);
+                        && named.replace(cell.name(), passivated, cell));
     }
 
     /**

@@ -34,7 +34,7 @@ final class UnfinishedWork {
     static boolean has(Cell cell, Work work) {
         var cold = cell.coldIfAny();
         if (cold == null) {
-            return (work == Work.MESSAGE || work == Work.MESSAGE_OF_CHILD && cell.parent() != null)
+            return (work == Work.MESSAGE || (work == Work.MESSAGE_OF_CHILD && cell.parent() != null))
                     && cell.hasMessages();
         }
         if (cold.durability != null && cold.durability.has(work)) {
@@ -51,7 +51,7 @@ final class UnfinishedWork {
             case CALLBACK -> cold.continuations > 0;
             case OWED_REPLY -> cold.owedReplies != null && !cold.owedReplies.isEmpty();
             case UNSTORED_REPLY_TO, REPLY_TO, EFFECT -> false;
-            case TIMER -> cold.receiveTimeout != null || cold.timers != null && !cold.timers.isEmpty();
+            case TIMER -> cold.receiveTimeout != null || (cold.timers != null && !cold.timers.isEmpty());
             // For the watchers of a dormant cell, its stop is the actor's, unless a key can activate that again.
             case WATCH ->
                 cold.deathWatch != null
@@ -85,7 +85,7 @@ final class UnfinishedWork {
         var cold = cell.cold();
         return has(cell, Work.CHILD)
                 || has(cell, Work.CALLBACK)
-                || cold.stash != null && cold.stash.setAside().findAny().isPresent()
+                || (cold.stash != null && cold.stash.setAside().findAny().isPresent())
                 || !timerMessages(cold).isEmpty()
                 || cell.isDurableAnd(DurableLifecycle::isDisturbedByRestart)
                 || Supervisor.restartsWithSiblings(cell);
@@ -127,10 +127,10 @@ final class UnfinishedWork {
         }
         var cold = cell.coldIfAny();
         return cold == null
-                || cold.children == null
+                || (cold.children == null
                         && cold.owedReplies == null
                         && cold.stashedAsks == null
-                        && !has(cell, Work.CALLBACK);
+                        && !has(cell, Work.CALLBACK));
     }
 
     // ---- reports. An actor that is neither durable nor clustered loses its work only together with its state

@@ -105,7 +105,7 @@ final class IdleWorkers {
         idle.incrementAndGet();
         searching.decrementAndGet();
         boolean hadWork = hasWork.getAsBoolean();
-        boolean woken = !hadWork && worker.parkWhileIdle() || !worker.wakeFromIdle();
+        boolean woken = (!hadWork && worker.parkWhileIdle()) || !worker.wakeFromIdle();
         idle.decrementAndGet();
         if (woken) {
             return true; // the waking thread has counted this worker as searching

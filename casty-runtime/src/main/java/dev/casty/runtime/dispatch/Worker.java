@@ -199,7 +199,7 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
 
     private @Nullable Task ownTask() {
         // Rarely prefer the shared queue twice in a row, or shared tasks that always have work would starve local ones.
-        boolean shared = --untilShared == 0 || sharedFirst && !wasShared;
+        boolean shared = --untilShared == 0 || (sharedFirst && !wasShared);
         sharedFirst = false;
         wasShared = false;
         if (shared) {

@@ -193,7 +193,7 @@ final class CrossThreadEffects {
     void drainTo(EffectQueue queue, boolean canDetect) {
         var source = submitted;
         for (var each = source == null ? null : source.peek(); source != null && each != null; each = source.peek()) {
-            if ((canDetect || each.awaitsHandler && each.step == step) && awaitsDetection(each)) {
+            if ((canDetect || (each.awaitsHandler && each.step == step)) && awaitsDetection(each)) {
                 appender.requestSettling();
                 return;
             } else if (source.remove(each)) {
@@ -210,7 +210,7 @@ final class CrossThreadEffects {
         } else if (!isValid(each)) {
             each.effect.refuse(EffectQueue.WRITE_FAILED, cause());
         } else if (failure != null
-                && (each.step == failure.step() || each.followsCallback && each.step == failure.step() - 1)) {
+                && (each.step == failure.step() || (each.followsCallback && each.step == failure.step() - 1))) {
             each.effect.refuse(EffectQueue.HANDLER_FAILED, failure.cause());
         } else {
             queue.add(appender.lastChange(), each.effect);

@@ -165,7 +165,7 @@ public final class DeferredEffects {
         queue.discard(
                 isRefusal ? EffectQueue.HANDLER_REFUSED : EffectQueue.HANDLER_FAILED,
                 cause,
-                effect -> isSuperseded.test(effect) || isRefusal && refuseIfReply(effect));
+                effect -> isSuperseded.test(effect) || (isRefusal && refuseIfReply(effect)));
         if (hadChanged) {
             crossThread.fail(isRefusal ? otherRefusal() : cause);
             crossThread.restartStep();

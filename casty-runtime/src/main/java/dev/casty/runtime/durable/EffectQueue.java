@@ -62,7 +62,7 @@ final class EffectQueue {
     /** Whether any of the running handler's effects matches. */
     boolean hasCurrent(Predicate<DeferredEffect> filter) {
         return first != null
-                && (filter.test(first) || further != null && further.stream().anyMatch(filter));
+                && (filter.test(first) || (further != null && further.stream().anyMatch(filter)));
     }
 
     private int currentSize() {

@@ -32,8 +32,8 @@ final class OtherWriter {
         return haveSameShape(own, other)
                 && own.fields().stream()
                         .allMatch(name -> Arrays.equals(own.value(name), other.value(name))
-                                || state.isUnordered(name)
-                                        && elementsOf(own.value(name)).equals(elementsOf(other.value(name))));
+                                || (state.isUnordered(name)
+                                        && elementsOf(own.value(name)).equals(elementsOf(other.value(name)))));
     }
 
     private static boolean hasOnlyParts(Entry entry) {

@@ -141,7 +141,7 @@ final class SnapshotWriter {
     /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
     void count(Entry.Kind kind, byte[] payload) {
         int size = sizeOf(payload);
-        hasNewestMarker = kind != Entry.Kind.SNAPSHOT && hasNewestMarker || FormatGuard.isNewestIn(payload);
+        hasNewestMarker = (kind != Entry.Kind.SNAPSHOT && hasNewestMarker) || FormatGuard.isNewestIn(payload);
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
             bytes = size;
             changeBytes = 0;
@@ -271,7 +271,7 @@ final class SnapshotWriter {
         int laterBytes = done.changeBytes();
         boolean fits = laterBytes <= appender.maxEntryBytes() - result.length;
         // The repeated changes may be obsolete, and would take up space until the next snapshot.
-        if (result == FAILED || laterBytes > result.length / 2 || laterBytes > 0 && !fits) {
+        if (result == FAILED || laterBytes > result.length / 2 || (laterBytes > 0 && !fits)) {
             forceInline = true;
             return;
         }

@@ -81,7 +81,7 @@ public final class StateRecovery {
     /** Reads the state, unless a new instance can be restored from memory. */
     public StateTracker<Object> load() {
         var current = state.tracker();
-        if (current == null || !current.isSelfContained() && !isUnused) {
+        if (current == null || (!current.isSelfContained() && !isUnused)) {
             current = recoveryStep(this::read);
             state.set(current);
             isUnused = true;
@@ -189,7 +189,7 @@ public final class StateRecovery {
         }
         var stored = new StateRead(appender).await();
         return stored.sequence() == appender.lastAppended()
-                || instance != null && replaceParts(current, instance, stored)
+                || (instance != null && replaceParts(current, instance, stored))
                 || !unload();
     }
 

@@ -194,7 +194,7 @@ public final class Turn {
                 && !isInTransaction()
                 && persistence.canRestoreFields()
                 && !collected().isIrreversible
-                && (collected().failure != null || host.skipsRestart(input.effectId()) && protectsWork);
+                && (collected().failure != null || (host.skipsRestart(input.effectId()) && protectsWork));
     }
 
     /** Runs a hook or a callback. If that throws, the caller must roll the turn back as a failure. */
@@ -214,7 +214,7 @@ public final class Turn {
 
     /** The changes of a hook that sees rolled-back fields are discarded, so a message that pays out a field would create money. */
     private boolean discardsEffects() {
-        return fields == Fields.ABORTED || fields == Fields.ROLLED_BACK && policy().discardsEffectsOfStaleHooks();
+        return fields == Fields.ABORTED || (fields == Fields.ROLLED_BACK && policy().discardsEffectsOfStaleHooks());
     }
 
     /**

@@ -63,9 +63,9 @@ final class ActorPageCollector implements ActorTree.Visitor {
 
     @Override
     public void visit(Cell actor, String parent) {
-        if (!query.type().isEmpty() && !query.type().equals(actor.actorType().name())
-                || query.troubled() && !actor.phase().isTroubled()
-                || !query.text().isEmpty() && !CellInspection.matches(actor, parent, query.text())) {
+        if ((!query.type().isEmpty() && !query.type().equals(actor.actorType().name()))
+                || (query.troubled() && !actor.phase().isTroubled())
+                || (!query.text().isEmpty() && !CellInspection.matches(actor, parent, query.text()))) {
             return;
         }
         matches++;

@@ -74,7 +74,7 @@ record Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGat
             var parts = StateParts.read(stored.entries());
             if (parts.isDeleted()
                     || parts.hasUnannouncedReplies()
-                    || parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
+                    || (parts.hasOutbox() && parts.outbox().hasUnfinishedWork())) {
                 ancestor.addPlaceholder(below, typeOf(stored), added -> {
                     if (!added) {
                         postpone(path, "its parent is not running");
@@ -116,7 +116,7 @@ record Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGat
             }
         };
         var top = running(name);
-        if (name.contains("/") || top != null && (storedSpec == null || !top.isPlaceholder())) {
+        if (name.contains("/") || (top != null && (storedSpec == null || !top.isPlaceholder()))) {
             findChild.run(); // the cluster reactivates its own actors
             return;
         }

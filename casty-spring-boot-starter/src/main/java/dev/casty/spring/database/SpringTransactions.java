@@ -89,7 +89,7 @@ record SpringTransactions(PlatformTransactionManager manager, DataSource dataSou
     }
 
     private static boolean isConnectionOrPersistenceContext(Object resource) {
-        return resource instanceof ConnectionHolder || HAS_JPA && Jpa.isPersistenceContext(resource);
+        return resource instanceof ConnectionHolder || (HAS_JPA && Jpa.isPersistenceContext(resource));
     }
 
     /** With Open Session in View, a persistence context keeps its connection until the request ends. */

@@ -90,9 +90,9 @@ public final class CallerDestruction extends ShutdownStep {
         }
         return bean instanceof DisposableBean
                 || bean instanceof AutoCloseable
-                || beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+                || (beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
                         && (!definition.getExternallyManagedDestroyMethods().isEmpty()
-                                || namesDestroyMethod(definition));
+                                || namesDestroyMethod(definition)));
     }
 
     private static boolean mayCallActors(DefaultListableBeanFactory beans, String name) {
@@ -124,8 +124,8 @@ public final class CallerDestruction extends ShutdownStep {
         var type = beans.containsBean(name) ? beans.getType(name, false) : null;
         return bean instanceof ActorSystem
                 || bean instanceof SystemListener
-                || bean instanceof Lifecycle lifecycle && lifecycle.isRunning()
-                || type != null && parameterTypes.stream().anyMatch(each -> each.isAssignableFrom(type));
+                || (bean instanceof Lifecycle lifecycle && lifecycle.isRunning())
+                || (type != null && parameterTypes.stream().anyMatch(each -> each.isAssignableFrom(type)));
     }
 
     /** Includes the parameters that a spec supplies, because a bean may pass itself to an actor. */

@@ -159,8 +159,8 @@ final class RecordingCell implements ActorCell {
     public boolean hasReminder(String name) {
         boolean isSet = false;
         for (var each : log.all()) {
-            isSet = each instanceof Effect.Reminds set && set.name().equals(name)
-                    || isSet && !each.equals(new Effect.Called("cancelReminder(" + name + ")"));
+            isSet = (each instanceof Effect.Reminds set && set.name().equals(name))
+                    || (isSet && !each.equals(new Effect.Called("cancelReminder(" + name + ")")));
         }
         return isSet;
     }

@@ -332,7 +332,7 @@ public final class FounderReplacer {
     private VoterConfig next(VoterConfig voters, LongPredicate shouldRemove, @Nullable Long candidate) {
         int seats = seats(voters);
         int founders = voters.voters().size();
-        if (candidate != null && (founders < seats || founders == seats && voters.targetSize() != seats)) {
+        if (candidate != null && (founders < seats || (founders == seats && voters.targetSize() != seats))) {
             return voters.with(candidate).withTargetSize(seats);
         } else if (founders > seats) {
             return voters.without(leastNeeded(voters)).withTargetSize(seats);
@@ -362,7 +362,7 @@ public final class FounderReplacer {
         var next = next(voters, shouldRemove, candidate);
         if (reconfiguration == null || stopped || next.equals(voters)) {
             done.accept(!isVacant && next.equals(voters) && !voters.voters().isEmpty());
-        } else if (candidate == null && !hasSurplus
+        } else if ((candidate == null && !hasSurplus)
                 || !hasMajority(next)
                 || failures == MAX_FAILURES
                 || !storages.allSupportReconfiguration()) {

@@ -44,7 +44,7 @@ final class SeatTransfer {
         if (reconfiguration != null && mayShrink(voters) && startNextStep(reconfiguration, voters)) {
             return;
         }
-        if (!replaced && shouldAwaitSuccessor(voters) || shouldAwaitStalledNodes(voters)) {
+        if ((!replaced && shouldAwaitSuccessor(voters)) || shouldAwaitStalledNodes(voters)) {
             replacer.retryLater(this::attempt);
         } else {
             onDone.run();

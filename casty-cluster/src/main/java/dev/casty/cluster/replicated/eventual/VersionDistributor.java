@@ -144,7 +144,7 @@ final class VersionDistributor {
     void sendMissing(String key, LocalReplica replica) {
         var replicas = replicasOf(ShardedName.parse(key).shard());
         boolean sendsToAll =
-                selfLeaving || !replicas.isEmpty() && replicas.getFirst().equals(self);
+                selfLeaving || (!replicas.isEmpty() && replicas.getFirst().equals(self));
         for (var each : sendsToAll ? replicas : replicas.subList(0, Math.min(1, replicas.size()))) {
             long other = storageIdOf(each);
             if (isOther(other)

@@ -160,7 +160,7 @@ public final class KeyedScopeMonitor {
     private void check() {
         differing.keySet().removeIf(each -> !cluster.announcements().hasHeardFrom(List.of(each)));
         var basis = basis();
-        if (!basis.equals(counted) || !basis.equals(Basis.NONE) && ++checksSinceCensus >= CHECKS_PER_CENSUS) {
+        if (!basis.equals(counted) || (!basis.equals(Basis.NONE) && ++checksSinceCensus >= CHECKS_PER_CENSUS)) {
             requestCensus();
         }
         logChanges();

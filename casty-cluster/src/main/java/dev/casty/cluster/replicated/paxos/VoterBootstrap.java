@@ -201,7 +201,7 @@ public final class VoterBootstrap {
             adopt(known.initialVoters());
             return;
         }
-        if (index < 0 || agreedVoters.isEmpty() && !effects.hasHeardFromAll()) {
+        if (index < 0 || (agreedVoters.isEmpty() && !effects.hasHeardFromAll())) {
             return;
         }
         views[index] = localView(false);

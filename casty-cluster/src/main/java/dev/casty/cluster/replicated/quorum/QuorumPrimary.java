@@ -159,7 +159,7 @@ public final class QuorumPrimary implements ShardPrimary {
     /** The token survives a change of replicas. */
     @Override
     public @Nullable Object ownershipToken() {
-        return phase == Phase.OPEN || continuesOwnership && phase != Phase.CLOSED ? ownershipToken : null;
+        return phase == Phase.OPEN || (continuesOwnership && phase != Phase.CLOSED) ? ownershipToken : null;
     }
 
     @Override

@@ -51,8 +51,8 @@ record ReplicaRecord(Part part, ReplicaHead head, List<Entry> entries) {
 
     /** Returns whether the record leaves a tombstone. */
     boolean deletes() {
-        return part == Part.WHOLE && entries.isEmpty()
-                || part == Part.NEXT && entries.getFirst().kind() == Entry.Kind.DELETION;
+        return (part == Part.WHOLE && entries.isEmpty())
+                || (part == Part.NEXT && entries.getFirst().kind() == Entry.Kind.DELETION);
     }
 
     /**
@@ -64,7 +64,7 @@ record ReplicaRecord(Part part, ReplicaHead head, List<Entry> entries) {
             return Entry.Kind.DELETION;
         }
         boolean supersedes =
-                part == Part.WHOLE || part == Part.NEXT && entries.getFirst().kind() != Entry.Kind.CHANGE;
+                part == Part.WHOLE || (part == Part.NEXT && entries.getFirst().kind() != Entry.Kind.CHANGE);
         return supersedes ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
     }
 

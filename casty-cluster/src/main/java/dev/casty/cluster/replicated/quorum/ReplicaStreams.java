@@ -100,7 +100,7 @@ final class ReplicaStreams {
     /** Returns the names of the replicas that lack writes up to the position, for error messages. */
     String describeLagging(long position, LongFunction<String> names) {
         return replicaSet.replicas().stream()
-                .filter(each -> !isSynced(each) || each != replicaSet.self() && to(each).acknowledged() < position)
+                .filter(each -> !isSynced(each) || (each != replicaSet.self() && to(each).acknowledged() < position))
                 .map(names::apply)
                 .collect(Collectors.joining(", "));
     }

@@ -76,7 +76,7 @@ public record VectorVersion(SortedMap<Long, Long> counters, long time, long writ
 
     /** Compares the times of the last writes. The greater storage ID breaks a tie. */
     public boolean isLaterThan(VectorVersion other) {
-        return time > other.time || time == other.time && writer > other.writer;
+        return time > other.time || (time == other.time && writer > other.writer);
     }
 
     public void write(ByteBuf out) {

@@ -35,7 +35,7 @@ public final class PeerVerifier {
     public boolean accepts(X509Certificate certificate, Duration handshakeAge) {
         long handshakeNanos = System.nanoTime() - handshakeAge.toNanos();
         var identities = published;
-        if (certificate.equals(own) || identities != null && identities.contains(certificate)) {
+        if (certificate.equals(own) || (identities != null && identities.contains(certificate))) {
             return true;
         }
         return identities != null && readAfter(handshakeNanos, identities) && identities.contains(certificate);

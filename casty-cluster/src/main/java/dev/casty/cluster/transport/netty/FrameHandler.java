@@ -62,7 +62,7 @@ final class FrameHandler extends ByteToMessageDecoder {
         while (!rejected && connection.isOpen() && in.readableBytes() >= HEADER_BYTES) {
             int length = in.getUnsignedMedium(in.readerIndex());
             int lane = in.getUnsignedByte(in.readerIndex() + HEADER_BYTES - 1);
-            if (length > Transport.MAX_FRAME || lane >= Lane.BY_NUMBER.size() || length == 0 && lane != 0) {
+            if (length > Transport.MAX_FRAME || lane >= Lane.BY_NUMBER.size() || (length == 0 && lane != 0)) {
                 reject("expected frames of 1 to " + Transport.MAX_FRAME + " bytes in lanes 0 to "
                         + (Lane.BY_NUMBER.size() - 1));
             } else if (in.readableBytes() < HEADER_BYTES + length) {

@@ -57,7 +57,7 @@ final class HostLookup {
         int letters = 0;
         for (int i = 0; i < text.length() && letters < MAX_LETTERS; i++) {
             char each = text.charAt(i);
-            if (each >= 'a' && each <= 'z' || each >= 'A' && each <= 'Z') {
+            if ((each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z')) {
                 // In ASCII the two cases differ in this bit.
                 text.setCharAt(i, (char) (each ^ (bits >>> letters & 1) << 5));
                 letters++;

@@ -154,9 +154,9 @@ public final class NettyTransport implements Transport {
     @Override
     public boolean isLocal(NodeAddress other) {
         return other.equals(address)
-                || other.port() == address.port()
+                || (other.port() == address.port()
                         && LocalHostAliases.of(address.host(), server.localAddress())
-                                .isAlias(other.host());
+                                .isAlias(other.host()));
     }
 
     @Override

@@ -132,7 +132,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
 
     private TargetJournalKind targetKind(List<StoredStates> sources) {
         boolean isClustered = sources.stream().anyMatch(each -> each.anyKeyMatches(key -> !key.startsWith("/")));
-        return options.contains(ALONE) || !isClustered && !options.contains(CLUSTER)
+        return options.contains(ALONE) || (!isClustered && !options.contains(CLUSTER))
                 ? TargetJournalKind.SYSTEM
                 : to.isShared() ? TargetJournalKind.CLUSTER : TargetJournalKind.NODE;
     }

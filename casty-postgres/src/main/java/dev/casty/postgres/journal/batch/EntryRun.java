@@ -63,7 +63,7 @@ public final class EntryRun {
     private @Nullable String problem(CommitEntry entry) {
         if (entry.sequence() < 1) {
             return "entry " + entry.sequence() + " of " + key + " is invalid: sequence numbers must be at least 1";
-        } else if (entry.sequence() == sequence + 1 || entry.sequence() == 1 && isDeleted()) {
+        } else if (entry.sequence() == sequence + 1 || (entry.sequence() == 1 && isDeleted())) {
             return keyProblem(key);
         }
         return "entry " + entry.sequence() + " of " + key + " does not follow the last one, " + sequence

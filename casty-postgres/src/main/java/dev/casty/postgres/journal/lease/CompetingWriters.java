@@ -134,7 +134,7 @@ final class CompetingWriters {
     private static boolean haveExpired(List<Observation> others, long waitedNanos, Duration lease) {
         return others.stream()
                 .allMatch(each -> waitedNanos > lease.toNanos()
-                        || !each.mayBeConnected && waitedNanos > RECONNECT_GRACE.toNanos());
+                        || (!each.mayBeConnected && waitedNanos > RECONNECT_GRACE.toNanos()));
     }
 
     /** The row may still be locked by a transaction that was cut off halfway. */

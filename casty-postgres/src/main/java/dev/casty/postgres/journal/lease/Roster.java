@@ -98,7 +98,7 @@ final class Roster {
     /** Returns the next instance in the ring that asks for the lease, or for which work is waiting. */
     Optional<Instance> heirAmong(List<Instance> others) {
         return others.stream()
-                .filter(each -> each.isAsking() || each.isResponsive() && summoned.contains(each.id()))
+                .filter(each -> each.isAsking() || (each.isResponsive() && summoned.contains(each.id())))
                 .min(Comparator.comparingLong(instances::distanceTo));
     }
 

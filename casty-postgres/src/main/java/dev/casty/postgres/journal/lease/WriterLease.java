@@ -318,7 +318,7 @@ public final class WriterLease {
     boolean takeIfOffered(DatabaseConnection connection, Instances instances) throws SQLException {
         var renewal = connection.<Optional<Renewal>>inTransaction(() -> {
             var row = lock(connection);
-            if (row == null || !row.isFree() && !row.isOwn()) {
+            if (row == null || (!row.isFree() && !row.isOwn())) {
                 return Optional.empty();
             }
             instances.heartbeat(connection, false, Set.of());

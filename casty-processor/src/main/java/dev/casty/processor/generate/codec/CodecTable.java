@@ -103,7 +103,7 @@ public final class CodecTable {
         if (shape instanceof Custom custom) {
             return compose(plain, CodeBlock.of("$T.checked(new $T())", RuntimeTypes.CODECS, custom.codec()));
         }
-        if (plain.isBoxedPrimitive() || shape instanceof Plain value && JdkTypes.isValue(value.name())) {
+        if (plain.isBoxedPrimitive() || (shape instanceof Plain value && JdkTypes.isValue(value.name()))) {
             return constant(((ClassName) plain).simpleName());
         }
         if (shape instanceof Array(var component) && component.isPrimitive()) {

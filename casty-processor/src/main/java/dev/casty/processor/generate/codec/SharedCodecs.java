@@ -61,8 +61,8 @@ public final class SharedCodecs {
     private static boolean isIndependentOfActor(ActorModel actor, ClassName type) {
         var types = actor.types();
         boolean hasCodecClass = types.shape(type) instanceof TypeShape.Sum
-                || types.shape(type) instanceof TypeShape.Product product
-                        && !product.components().isEmpty();
+                || (types.shape(type) instanceof TypeShape.Product product
+                        && !product.components().isEmpty());
         return hasCodecClass
                 && nameFor(actor, type).simpleName().length() <= CodecTable.MAX_TYPE_NAME
                 && actor.serializability().serializedTypes(type).stream()

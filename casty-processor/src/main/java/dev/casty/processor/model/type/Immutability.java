@@ -103,6 +103,6 @@ public final class Immutability {
     private boolean isValue(ClassName name) {
         return JdkTypes.isValue(name)
                 || JdkTypes.isOptional(name)
-                || JdkTypes.isCollection(name) && collections.contains(name.simpleName());
+                || (JdkTypes.isCollection(name) && collections.contains(name.simpleName()));
     }
 }

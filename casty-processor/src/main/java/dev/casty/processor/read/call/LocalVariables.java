@@ -62,7 +62,7 @@ record LocalVariables(MemberCode code) {
         if (source instanceof LambdaParameter lambda) {
             return use < lambda.start() + tokens.from(lambda.start()).find(",", ")", ";");
         } else if (tokens.is(open, "(")) {
-            return code.enclosing(open) < 0 || tokens.is(open - 1, "for") && use < tokens.afterStatement(open - 1);
+            return code.enclosing(open) < 0 || (tokens.is(open - 1, "for") && use < tokens.afterStatement(open - 1));
         }
         return tokens.is(name + 1, "=", ";");
     }
@@ -94,9 +94,9 @@ record LocalVariables(MemberCode code) {
 
     private static boolean isTypeName(Tokens tokens, int index) {
         return tokens.is(index, PRIMITIVES)
-                || tokens.isWord(index)
+                || (tokens.isWord(index)
                         && !SourceVersion.isKeyword(tokens.at(index))
-                        && !tokens.is(index, "yield", "when");
+                        && !tokens.is(index, "yield", "when"));
     }
 
     private Optional<Source> lambdaParameter(int name) {

@@ -98,7 +98,7 @@ final class ReachableActors {
         // A lambda gets the parameters of an interface's method without naming it.
         boolean isFunction = types.compilation().elements().isFunctionalInterface(type);
         type.getEnclosedElements().stream()
-                .filter(each -> isNamed(each) || isFunction || isRecord && each.getKind() == ElementKind.FIELD)
+                .filter(each -> isNamed(each) || isFunction || (isRecord && each.getKind() == ElementKind.FIELD))
                 .forEach(this::visitMember);
     }
 

@@ -39,7 +39,7 @@ record RefCalls(SourceTypes types, MemberCode code, ExpressionTypes expressions,
                 .map(this::methodsOf)
                 .filter(actor -> !actor.operations().isEmpty())
                 .filter(actor -> arguments.isEmpty()
-                        || arguments.size() == 1 && form != Form.ONE_WAY && isTimeout(arguments.getFirst(), actor))
+                        || (arguments.size() == 1 && form != Form.ONE_WAY && isTimeout(arguments.getFirst(), actor)))
                 .map(actor -> form);
     }
 
@@ -111,10 +111,10 @@ record RefCalls(SourceTypes types, MemberCode code, ExpressionTypes expressions,
         var tokens = code.tokens();
         return actor.operation(tokens.at(name))
                 .filter(each -> tokens.is(name - 1, "::")
-                        || tokens.is(name - 1, ".")
+                        || (tokens.is(name - 1, ".")
                                 && tokens.is(name + 1, "(")
                                 && code.arguments(name + 1).size()
-                                        == actor.arguments(each).size());
+                                        == actor.arguments(each).size()));
     }
 
     private ActorMethods methodsOf(Ref ref) {

@@ -150,7 +150,7 @@ public record Compilation(
         // A generated class from an earlier compilation is about to be replaced, so it is no conflict. Eclipse's
         // builder
         // compiles it from source, but only a copy that the user has made is outside the folder for generated sources.
-        return existing != null && (!isGenerated(existing) || isSource(existing) && !isInSourceOutput(existing));
+        return existing != null && (!isGenerated(existing) || (isSource(existing) && !isInSourceOutput(existing)));
     }
 
     private boolean isInSourceOutput(TypeElement type) {

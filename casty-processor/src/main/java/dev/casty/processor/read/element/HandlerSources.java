@@ -40,9 +40,9 @@ public record HandlerSources(Set<String> operations) {
                 && code.indexesOf(handler.name())
                         .filter(at -> !code.is(at - 1, ".", "::") || code.is(at - 2, "this", "super"))
                         .anyMatch(at -> code.is(at - 1, "::")
-                                || code.is(at + 1, "(")
+                                || (code.is(at + 1, "(")
                                         && code.inside(at + 1).splitAtCommas().size()
-                                                == handler.parameters().size());
+                                                == handler.parameters().size()));
     }
 
     private boolean isOperation(SourceMember method) {

@@ -68,7 +68,7 @@ public final class NameScope {
     }
 
     private static String key(Tokens code, int at) {
-        return code.at(at) + (code.is(at + 1, "(") && !code.is(at - 1, "new") || code.is(at - 1, "::") ? "(" : "");
+        return code.at(at) + ((code.is(at + 1, "(") && !code.is(at - 1, "new")) || code.is(at - 1, "::") ? "(" : "");
     }
 
     private static Stream<Element> membersOf(TypeElement type) {

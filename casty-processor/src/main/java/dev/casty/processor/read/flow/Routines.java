@@ -91,8 +91,8 @@ final class Routines {
 
     private static boolean isCopiedAt(Tokens body, int variable) {
         var callee = body.at(variable - 2);
-        return body.is(variable - 1, "(") && (Call.of(callee) == Call.COPY || Site.isJdkCollection(callee))
-                || body.is(variable + 1, ".") && body.is(variable + 2, "clone", "stream");
+        return (body.is(variable - 1, "(") && (Call.of(callee) == Call.COPY || Site.isJdkCollection(callee)))
+                || (body.is(variable + 1, ".") && body.is(variable + 2, "clone", "stream"));
     }
 
     private Optional<SourceMember> type(String name) {

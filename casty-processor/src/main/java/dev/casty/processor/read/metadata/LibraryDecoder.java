@@ -138,7 +138,7 @@ public final class LibraryDecoder implements MetadataDecoder {
             traits.add(Trait.CONSTANT);
         }
         var setter = property.getSetter();
-        if (Attributes.isNotDefault(property.getGetter()) || setter != null && Attributes.isNotDefault(setter)) {
+        if (Attributes.isNotDefault(property.getGetter()) || (setter != null && Attributes.isNotDefault(setter))) {
             traits.add(Trait.CUSTOM_ACCESSOR);
         }
         return Set.copyOf(traits);

@@ -47,7 +47,7 @@ final class BehaviorCheck {
         }
         int open = body.after(name + 1);
         return body.is(start - 1, "extends")
-                || body.is(start - 1, "new") && body.is(open, "{") && !body.is(open + 1, "{", "}");
+                || (body.is(start - 1, "new") && body.is(open, "{") && !body.is(open + 1, "{", "}"));
     }
 
     private Stream<RecoveryHazard> recomputed(BehaviorState behavior) {
@@ -92,13 +92,13 @@ final class BehaviorCheck {
                 .filter(each -> uses.isReadIn(each, false) && !each.is(0, field.name()))
                 .toList();
         boolean modifies = Statements.in(constructor).stream()
-                .anyMatch(each -> uses.isAssignedIn(each) || uses.isModifiedIn(each) && !isLookup(each));
+                .anyMatch(each -> uses.isAssignedIn(each) || (uses.isModifiedIn(each) && !isLookup(each)));
         if (modifies) {
             boolean isOwnValue = uses.valuesAssignedIn(constructor)
                     .anyMatch(value -> behavior.fields().stream().anyMatch(each -> value.is(0, each.name())));
             return !readers.isEmpty()
                     || code.isNested(field)
-                    || code.mutable().contains(field) && (field.isFinal() || isOwnValue);
+                    || (code.mutable().contains(field) && (field.isFinal() || isOwnValue));
         }
         return code.changes(field)
                 && readers.stream()

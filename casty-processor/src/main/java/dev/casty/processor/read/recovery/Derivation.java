@@ -23,9 +23,13 @@ record Derivation(List<String> parameters, List<SourceMember> methods) {
         for (var rest = constructor; rest.size() > 0; rest = rest.from(rest.after(rest.find(";", "{")))) {
             var statement = rest.slice(0, rest.find(";"));
             var assignment = statement.is(0, "this") ? statement.from(2) : statement;
-            if (assignment.is(0, parameter) && assignment.is(1, "+=", "-=", "*=", "++", "--") && !isRounded(assignment)
-                    || assignment.is(0, parameter) && assignment.is(1, "=") && isDerived(parameter, assignment.from(2))
-                    || statement.is(0, "super") && isPassedDerived(parameter, statement.inside(1))) {
+            if ((assignment.is(0, parameter)
+                            && assignment.is(1, "+=", "-=", "*=", "++", "--")
+                            && !isRounded(assignment))
+                    || (assignment.is(0, parameter)
+                            && assignment.is(1, "=")
+                            && isDerived(parameter, assignment.from(2)))
+                    || (statement.is(0, "super") && isPassedDerived(parameter, statement.inside(1)))) {
                 return true;
             }
         }
@@ -48,9 +52,9 @@ record Derivation(List<String> parameters, List<SourceMember> methods) {
         if (!value.list().contains(parameter)) {
             return value.size() > 1 && parameters.stream().noneMatch(value.list()::contains);
         }
-        return isCalculated(parameter, value) && !isRounded(value)
-                || value.is(1, "(")
-                        && isCalculatedBy(value.at(0), value.inside(1).splitAtCommas(), parameter);
+        return (isCalculated(parameter, value) && !isRounded(value))
+                || (value.is(1, "(")
+                        && isCalculatedBy(value.at(0), value.inside(1).splitAtCommas(), parameter));
     }
 
     /** Rounding, masking and reducing a fraction look like arithmetic, but change a value only once. */

@@ -67,10 +67,10 @@ record DuplicationCheck(ActorCode code) {
             return code.isModifiable(field.type()) && (!field.isFinal() || !other.isFinal());
         }
         boolean changes = code.isModifiable(field.type()) && (code.isModified(field) || code.isNested(other));
-        return changes && meet(one.same(), two.elements(), field, other)
-                || code.isNested(field)
+        return (changes && meet(one.same(), two.elements(), field, other))
+                || (code.isNested(field)
                         && code.haveCommonParts(field, other)
-                        && meet(modifiable(one.elements()), two.elements(), field, other);
+                        && meet(modifiable(one.elements()), two.elements(), field, other));
     }
 
     /** An element of unknown origin may be as harmless as a string that is in two indexes. */

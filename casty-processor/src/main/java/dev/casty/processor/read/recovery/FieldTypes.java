@@ -48,8 +48,8 @@ record FieldTypes(Compilation compilation, TypeElement actor) {
         return type(holder)
                 .flatMap(compilation::classOf)
                 .filter(type -> type.getModifiers().contains(Modifier.FINAL)
-                        || !instantiated.isEmpty()
-                                && instantiated.stream().allMatch(type.getSimpleName()::contentEquals))
+                        || (!instantiated.isEmpty()
+                                && instantiated.stream().allMatch(type.getSimpleName()::contentEquals)))
                 .filter(type -> !Compilation.qualifiedName(type).startsWith("java."))
                 .map(type -> fields(type).anyMatch(each -> !isValue(each.asType())))
                 .orElse(true);

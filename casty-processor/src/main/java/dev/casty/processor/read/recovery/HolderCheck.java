@@ -140,7 +140,7 @@ final class HolderCheck {
             return fieldTypes.mayKeepObjects(holder, classes);
         }
         boolean hasAccess = assigned.stream().anyMatch(each -> each.isPartsOf(holder.name()))
-                || !assigned.isEmpty() && held.contains(Site.ACTOR);
+                || (!assigned.isEmpty() && held.contains(Site.ACTOR));
         return hasAccess && fieldTypes.canHold(holder, field);
     }
 }

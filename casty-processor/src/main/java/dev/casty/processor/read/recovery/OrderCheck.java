@@ -65,7 +65,7 @@ record OrderCheck(ActorCode code) {
                         .map(Ordering::of)
                         .filter(each -> fits(each, declared) && !each.isBorrowed())
                         .filter(each -> templates.isEmpty()
-                                ? isRefused(each, declared) || !isStored(each, declared) && code.isModified(field)
+                                ? isRefused(each, declared) || (!isStored(each, declared) && code.isModified(field))
                                 : templates.stream().noneMatch(template -> isKept(each, template, declared)))
                         .map(each -> new LostOrder(
                                 field.name(), each.collectionClass(), run.method(), false, field.origin())));
@@ -146,7 +146,7 @@ record OrderCheck(ActorCode code) {
             return isNatural || collection.ignoresCase();
         }
         boolean hasDecimals = declared.arguments().stream().limit(1).anyMatch(ClassName.get(BigDecimal.class)::equals);
-        return !collection.isHeap() && (collection.ignoresCase() || isNatural && hasDecimals);
+        return !collection.isHeap() && (collection.ignoresCase() || (isNatural && hasDecimals));
     }
 
     /** Returns whether the runtime refuses to store the collection, unless the constructor creates one like it. */
@@ -158,7 +158,7 @@ record OrderCheck(ActorCode code) {
     /** Returns whether a collection is the same after it has been recovered into one like the template. */
     private static boolean isKept(Ordering collection, Ordering template, Plain declared) {
         if (collection.isSorted()) {
-            return collection.sortsLike(template) || isStored(collection, declared) && !template.isSorted();
+            return collection.sortsLike(template) || (isStored(collection, declared) && !template.isSorted());
         }
         return collection.isSet() == template.isSet()
                 && collection.isCustom() == template.isCustom()

@@ -27,7 +27,7 @@ record Ordering(String collectionClass, boolean isCustom, String comparator) {
                 && !site.className().startsWith("Enum");
         return new Ordering(
                 site.className(),
-                site.overridesMethods() || arguments.size() == 3 && last.equals("true"),
+                site.overridesMethods() || (arguments.size() == 3 && last.equals("true")),
                 hasComparator
                         ? last.replaceFirst("^(.* )?(Comparator|Collections) \\. (?=reverseOrder \\( \\)$)", "")
                         : "");

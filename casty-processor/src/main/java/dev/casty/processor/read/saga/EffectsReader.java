@@ -178,7 +178,7 @@ public final class EffectsReader {
                                 methods,
                                 each -> each.usesActors()
                                         || each.sendsDirectly()
-                                        || takesContext && each.isExternal()));
+                                        || (takesContext && each.isExternal())));
         return traits;
     }
 

@@ -47,9 +47,9 @@ final class InertCode {
 
     private static boolean isValue(TypeMirror type, Set<TypeElement> seen) {
         return type.getKind().isPrimitive()
-                || type instanceof DeclaredType declared
+                || (type instanceof DeclaredType declared
                         && declared.asElement() instanceof TypeElement element
-                        && isValue(element, seen);
+                        && isValue(element, seen));
     }
 
     /** A record may wrap a client, and an enum may be a singleton that holds one. */

@@ -150,7 +150,7 @@ final class MethodEffects {
 
     /** Returns whether it asks or sends, neither of which waits for the commit. */
     boolean sendsDirectly() {
-        return words().anyMatch(at -> isAsk(at) || isSelected(at, "send") && !isDelivery(at - 2));
+        return words().anyMatch(at -> isAsk(at) || (isSelected(at, "send") && !isDelivery(at - 2)));
     }
 
     /** Returns whether it may do anything that a rollback doesn't reverse. */
@@ -171,9 +171,9 @@ final class MethodEffects {
                         return source.hasMethod(body.at(at));
                     }
                     return isContext(at - 2)
-                            || body.is(at, "of") && body.at(at - 2).endsWith("Ref")
-                            || body.is(at, "send") && isDelivery(at - 2)
-                            || accessors.contains(body.at(at)) && body.is(at + 2, ")");
+                            || (body.is(at, "of") && body.at(at - 2).endsWith("Ref"))
+                            || (body.is(at, "send") && isDelivery(at - 2))
+                            || (accessors.contains(body.at(at)) && body.is(at + 2, ")"));
                 });
     }
 
@@ -190,7 +190,7 @@ final class MethodEffects {
     }
 
     boolean isService(int at) {
-        return startsName(at) && services.contains(body.at(at))
+        return (startsName(at) && services.contains(body.at(at)))
                 || field(at)
                         .filter(each -> isInjected(each) && !InertCode.isValue(each.asType()))
                         .isPresent();
@@ -225,10 +225,10 @@ final class MethodEffects {
                 && !InertCode.isValue(field.asType());
         return injected.stream()
                 .anyMatch(each -> each.getSimpleName().contentEquals(field.getSimpleName())
-                        || mayHoldService
+                        || (mayHoldService
                                 && each.asType()
                                         .toString()
-                                        .equals(field.asType().toString()));
+                                        .equals(field.asType().toString())));
     }
 
     private IntStream words() {
@@ -236,7 +236,7 @@ final class MethodEffects {
     }
 
     private boolean isSelected(int at, String... methods) {
-        return body.is(at, methods) && (body.is(at - 1, "::") || body.is(at - 1, ".") && body.is(at + 1, "("));
+        return body.is(at, methods) && (body.is(at - 1, "::") || (body.is(at - 1, ".") && body.is(at + 1, "(")));
     }
 
     private boolean startsName(int at) {

@@ -102,8 +102,8 @@ final class Occurrences {
                 start--;
             }
             return code.is(open - 1, "forEach")
-                    || code.is(open - 1, ITERATIONS)
-                            && code.is(start, "stream", "parallelStream", "Stream", "IntStream");
+                    || (code.is(open - 1, ITERATIONS)
+                            && code.is(start, "stream", "parallelStream", "Stream", "IntStream"));
         }
 
         private Count cases(int from, int to) {

@@ -61,7 +61,7 @@ record Receivers(Compilation compilation, TypeElement saga, SagaSource source) {
         while (code.is(last + 1, ",") && code.isWord(last + 2)) {
             last += 2;
         }
-        return code.isWord(name - 1) && !code.is(name - 1, "return", "else", "yield")
+        return (code.isWord(name - 1) && !code.is(name - 1, "return", "else", "yield"))
                 || code.is(code.is(last + 1, ")") ? last + 2 : name + 1, "->");
     }
 

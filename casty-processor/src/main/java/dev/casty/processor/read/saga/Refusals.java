@@ -28,7 +28,7 @@ record Refusals(Compilation compilation) {
         boolean mayThrow = asks || !services.isEmpty() || code.stream().anyMatch(Refusals::throwsAnything);
         var saga = Objects.requireNonNull(step.getEnclosingElement(), "saga");
         boolean isDeclared = lists(step, KnownTypes.RETRY, "abortOn") || lists(saga, Sagas.SAGA, "refusals");
-        return mayThrow && isDeclared
+        return (mayThrow && isDeclared)
                 || code.stream().anyMatch(each -> refuses(each) || mentions(each, STEP_REFUSED))
                 || services.stream()
                         .flatMap(each -> SagaSource.ofPeer(compilation, each).methods().stream())
@@ -48,9 +48,9 @@ record Refusals(Compilation compilation) {
         var code = handlers.isEmpty() ? source.methods() : source.calledFrom(handlers);
         // If the actor throws nothing itself, its declared refusals come from other classes, in any of its handlers.
         return code.stream().anyMatch(Refusals::refuses)
-                || lists(actor, KnownTypes.ACTOR, "refusals")
+                || (lists(actor, KnownTypes.ACTOR, "refusals")
                         && (code.stream().anyMatch(Refusals::throwsAnything)
-                                || source.methods().stream().noneMatch(Refusals::throwsAnything));
+                                || source.methods().stream().noneMatch(Refusals::throwsAnything)));
     }
 
     private static boolean refuses(SourceMember method) {

@@ -64,9 +64,9 @@ public record FieldUses(String name, Shape shape) {
         var code = method.list().contains(name) ? method.simplified() : Tokens.NONE;
         return uses(code, isDeclaredIn(name, method))
                 .anyMatch(each -> code.is(each + 1, "instanceof")
-                        || code.is(each - 1, ")")
+                        || (code.is(each - 1, ")")
                                 && !code.is(each + 1, ".")
-                                && code.at(each - 2).matches("[A-Z]\\w+(Map|Set|List|Deque)"));
+                                && code.at(each - 2).matches("[A-Z]\\w+(Map|Set|List|Deque)")));
     }
 
     /** Returns whether a method compares the field with null. */
@@ -104,9 +104,9 @@ public record FieldUses(String name, Shape shape) {
         return code.indexesOf(name)
                 .filter(each -> code.is(each - 1, "."))
                 .map(each -> code.is(each + 1, "(") ? code.after(each + 1) : each + 1)
-                .anyMatch(next -> code.is(next, ".") && isMutator(code.at(next + 1))
-                        || code.is(next, "[")
-                                && ASSIGNMENT.matcher(code.at(code.after(next))).matches());
+                .anyMatch(next -> (code.is(next, ".") && isMutator(code.at(next + 1)))
+                        || (code.is(next, "[")
+                                && ASSIGNMENT.matcher(code.at(code.after(next))).matches()));
     }
 
     private boolean isModifiedAt(Tokens code, int field) {

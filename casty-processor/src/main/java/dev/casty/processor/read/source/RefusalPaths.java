@@ -227,7 +227,7 @@ public final class RefusalPaths {
     /** Reads the simple name of the class from {@code new X(...)}, {@code X::new} or a call of an own method. */
     private String classOf(Tokens exception) {
         int open = exception.find("(", "::");
-        if (exception.is(0, "new") || exception.is(open + 1, "new") && exception.is(open, "::")) {
+        if (exception.is(0, "new") || (exception.is(open + 1, "new") && exception.is(open, "::"))) {
             return exception.at(open - 1);
         }
         return Optional.of(exception)

@@ -235,7 +235,7 @@ final class DataClassReader {
         var name = property.type().className();
         return !property.type().acceptsNull()
                 && (name.matches("kotlin\\.collections\\.Mutable(Collection|List|Set|Map)")
-                        || name.startsWith("java.util.") && JdkTypes.isCollection(ClassName.bestGuess(name)));
+                        || (name.startsWith("java.util.") && JdkTypes.isCollection(ClassName.bestGuess(name))));
     }
 
     private boolean isValueClass(Property property) {

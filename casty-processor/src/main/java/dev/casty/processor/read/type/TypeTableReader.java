@@ -300,8 +300,8 @@ public final class TypeTableReader {
             return Optional.of(new TypeShape.TypedRecipient(name.equals(KnownTypes.REPLY_TO), messages));
         }
         var hierarchy = TypeHierarchy.of(element);
-        var isGenerated = hierarchy.contains(KnownTypes.GENERATED_REF) && !name.equals(KnownTypes.GENERATED_REF)
-                || hierarchy.contains(KnownTypes.GENERATED_UNION) && !name.equals(KnownTypes.GENERATED_UNION);
+        var isGenerated = (hierarchy.contains(KnownTypes.GENERATED_REF) && !name.equals(KnownTypes.GENERATED_REF))
+                || (hierarchy.contains(KnownTypes.GENERATED_UNION) && !name.equals(KnownTypes.GENERATED_UNION));
         return isGenerated ? Optional.of(new TypeShape.Reference()) : Optional.empty();
     }
 

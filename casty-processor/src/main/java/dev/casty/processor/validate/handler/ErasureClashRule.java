@@ -59,7 +59,7 @@ public final class ErasureClashRule implements Rule<ActorModel> {
         boolean contradicts(BehaviorHandler earlier) {
             boolean same = type().equals(earlier.type());
             boolean sameBehavior = behavior.equals(earlier.behavior);
-            return !same && (sameBehavior || !hasWildcard() && !earlier.hasWildcard());
+            return !same && (sameBehavior || (!hasWildcard() && !earlier.hasWildcard()));
         }
 
         private boolean hasWildcard() {

@@ -306,7 +306,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     @Override
     public final boolean isAnsweredBy(DeferredEffect effect) {
-        return effect == this || effect instanceof HeldReply reply && reply.ask() == this;
+        return effect == this || (effect instanceof HeldReply reply && reply.ask() == this);
     }
 
     @Override

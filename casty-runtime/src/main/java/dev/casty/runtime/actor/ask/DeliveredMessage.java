@@ -121,8 +121,8 @@ public final class DeliveredMessage extends RepeatedAsk {
     private boolean isPermanent(AskException failure) {
         var type = handledBy;
         return isRefused
-                || failureReason() instanceof ClassifiedFailure classified && classified.isPermanent()
-                || type != null && RetryPolicy.aborts(message(), type, failure);
+                || (failureReason() instanceof ClassifiedFailure classified && classified.isPermanent())
+                || (type != null && RetryPolicy.aborts(message(), type, failure));
     }
 
     // ---- the receiver's side
@@ -212,7 +212,7 @@ public final class DeliveredMessage extends RepeatedAsk {
         return !isDone()
                 && !isClosing()
                 && !delivery.isGivenUp()
-                && (tag == null || tag.kind() != RequestTag.Kind.WITHDRAWAL && tag.kind() != RequestTag.Kind.INQUIRY);
+                && (tag == null || (tag.kind() != RequestTag.Kind.WITHDRAWAL && tag.kind() != RequestTag.Kind.INQUIRY));
     }
 
     /** The stage keeps running even if the attempt is withdrawn. */

@@ -75,7 +75,7 @@ public final class EventBus implements Events {
 
     private void logRepeated(SystemEvent.ActorFailed event, Class<?> actor, RepeatedFailure kind) {
         long number = outages.count(actor, kind, FailureOrigin.of(event.cause()), Descriptions.describe(event.cause()));
-        if (number == 1 || number == 0 && log.admits(event)) {
+        if (number == 1 || (number == 0 && log.admits(event))) {
             log(event.path(), () -> log.logFirst(event, actor, kind));
         }
     }

@@ -79,7 +79,7 @@ public record RetryPolicy(
     /** Whether the running code excludes a retry after this failure, as a refusal or with {@code @Retry}. */
     public static boolean aborts(Object message, ActorType<?, ?> type, Throwable failure) {
         return OutcomeCodec.decodeRefusal(failure) != null
-                || type.isRefusal(failure) && !(message instanceof CallResult)
+                || (type.isRefusal(failure) && !(message instanceof CallResult))
                 || EXTERNAL.with(settingsOf(message, type)).aborts(failure);
     }
 

@@ -68,7 +68,7 @@ public record Admission(ReceivingCell cell, BoundedQueue queue, Mailbox.WhenFull
 
     /** Deliveries and the runtime's own messages are never dropped. */
     private static boolean mayBeDropped(Object element) {
-        return element instanceof Ask && !(element instanceof DeliveredMessage)
+        return (element instanceof Ask && !(element instanceof DeliveredMessage))
                 || element instanceof ObservedMessage
                 || !(element instanceof Envelope);
     }

@@ -55,8 +55,8 @@ final class AwaitedSend extends Ask {
     @Override
     protected @Nullable String violationIn(@Nullable AskException failure, RepeatableTurn turn) {
         boolean isUnconfirmed = system.clock().nanoTime() - deadline >= 0
-                || failure != null
-                        && (RetryingRequest.isTemporary(failure) || failure.getCause() instanceof AskException);
+                || (failure != null
+                        && (RetryingRequest.isTemporary(failure) || failure.getCause() instanceof AskException));
         return isUnconfirmed ? unconfirmed(turn) : super.violationIn(failure, turn);
     }
 

@@ -39,7 +39,7 @@ public final class Sending {
     public static @Nullable ObservedMessage observe(
             SenderSystem system, MessageInfo.Kind kind, ActorEndpoint receiver, Object message) {
         int epoch = ListenerEpoch.current();
-        if (epoch == ListenerEpoch.NONE || receiver instanceof ReceivingCell local && local.isUnobserved(epoch)) {
+        if (epoch == ListenerEpoch.NONE || (receiver instanceof ReceivingCell local && local.isUnobserved(epoch))) {
             return null;
         }
         var watch = system.listeners().messages();

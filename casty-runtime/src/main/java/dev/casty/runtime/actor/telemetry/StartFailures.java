@@ -54,7 +54,8 @@ public final class StartFailures {
     private void removeOld() {
         long now = clock.nanoTime();
         while (failures.size() > MAX_ACTORS
-                || !failures.isEmpty() && now - failures.firstEntry().getValue().lastNanos() > RETENTION_NANOS) {
+                || (!failures.isEmpty()
+                        && now - failures.firstEntry().getValue().lastNanos() > RETENTION_NANOS)) {
             failures.pollFirstEntry();
         }
         isEmpty = failures.isEmpty();

@@ -134,7 +134,7 @@ public final class Reactivation {
     private boolean startsWithoutState(Found found) {
         return withoutState == WithoutState.START
                 || withoutState == WithoutState.POSTPONE_START
-                || withoutState == WithoutState.START_UNLESS_DELETED && !found.hasHistory();
+                || (withoutState == WithoutState.START_UNLESS_DELETED && !found.hasHistory());
     }
 
     /** Forgets the decision to start, because another process has changed the state. */

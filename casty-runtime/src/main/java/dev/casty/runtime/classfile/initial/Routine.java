@@ -98,7 +98,7 @@ final class Routine {
         } else if (!isAssigned && LibraryCalls.isContainer(field.descriptor())) {
             flow.output().flowsInto(value);
         }
-        if (!isAssigned || isMutable && construction.isOwn(field)) { // an assignment may create an alias
+        if (!isAssigned || (isMutable && construction.isOwn(field))) { // an assignment may create an alias
             value.flowsInto(flow.input());
         }
     }

@@ -94,8 +94,8 @@ public final class ActorEffects {
         // Without an instance, the actor only finishes what it sends, and the calls that no instance will resume.
         var parts = activation.parts;
         return parts.hasUnannouncedReplies()
-                || parts.isDeleted() && sender != null && !sender.hasIdleCalls()
-                || parts.hasOutbox() && parts.outbox().hasUnfinishedWork() && !(parkedRetries() > 0 && isIdle());
+                || (parts.isDeleted() && sender != null && !sender.hasIdleCalls())
+                || (parts.hasOutbox() && parts.outbox().hasUnfinishedWork() && !(parkedRetries() > 0 && isIdle()));
     }
 
     private boolean isIdle() {
@@ -401,7 +401,7 @@ public final class ActorEffects {
         var changed = activation.system.changedActors();
         var parts = activation.parts;
         if (changed.isEnabled()
-                && (hasUnfinished() || parts.hasOutbox() && parts.outbox().hasDeadLetters())) {
+                && (hasUnfinished() || (parts.hasOutbox() && parts.outbox().hasDeadLetters()))) {
             changed.add(activation.path);
         }
     }

@@ -130,8 +130,8 @@ final class ReminderRunner {
     private void scheduleIfJournalMayBeLate(long now) {
         long next = reminders.nextAfter(now);
         var parts = activation.parts;
-        boolean mayBeHidden =
-                parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().mayBeDue();
+        boolean mayBeHidden = parts.wakeMillis() < next
+                || (parts.hasOutbox() && parts.outbox().mayBeDue());
         if (mayBeHidden && next - now <= 2 * WakeUpPoller.REPEAT_MILLIS) {
             timer.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
         }

@@ -222,8 +222,8 @@ public final class RequestMessage extends ReceivedEffect {
     /** Whether the caller no longer waits. */
     boolean isExpired() {
         return ask.nanosLeft() <= 0
-                || tag.kind() == RequestTag.Kind.CALL
-                        && TimeUnit.NANOSECONDS.toMillis(activation.nanoTime() - arrivalNanos) > tag.number();
+                || (tag.kind() == RequestTag.Kind.CALL
+                        && TimeUnit.NANOSECONDS.toMillis(activation.nanoTime() - arrivalNanos) > tag.number());
     }
 
     @Override
@@ -302,7 +302,7 @@ public final class RequestMessage extends ReceivedEffect {
 
     @Override
     public boolean hasPlaceInStash() {
-        return wasStashed || ask instanceof RequestAttempt attempt && attempt.wasUnstashed();
+        return wasStashed || (ask instanceof RequestAttempt attempt && attempt.wasUnstashed());
     }
 
     @Override

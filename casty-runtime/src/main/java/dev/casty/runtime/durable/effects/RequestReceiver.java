@@ -113,7 +113,7 @@ final class RequestReceiver {
     void handedOut(StoredReplyTo handle) {
         for (int checked = 0; checked < 2 && !handles.isEmpty(); checked++) {
             var oldest = handles.removeFirst();
-            if (isNeeded(oldest) || current != null && oldest.key().equals(current.key)) {
+            if (isNeeded(oldest) || (current != null && oldest.key().equals(current.key))) {
                 handles.addLast(oldest);
             }
         }

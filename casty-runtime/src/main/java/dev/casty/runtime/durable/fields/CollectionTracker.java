@@ -107,7 +107,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         isSortedByRecovery = contents.isSorted();
         var initial = contents.collection();
         isOrderedByRecovery =
-                isSortedByRecovery || initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED;
+                isSortedByRecovery || (initial != null && CollectionKind.of(initial) == CollectionKind.ORDERED);
         collection.commit(null);
         takeOver(
                 actor,
@@ -250,20 +250,20 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         if (log != null && isLogComplete && !log.isEdited()) {
             return null;
         }
-        var logged = log == null || baseline != null && retainedChanges > 0 ? null : logged(log);
+        var logged = log == null || (baseline != null && retainedChanges > 0) ? null : logged(log);
         if (logged != null
                 && isLogComplete
                 && (hasValueElements() || !elements().wasMutable())) {
             return logged;
         }
-        if (log == null || !isLogComplete || retainedChanges == 0 && !log.needsFullWrite() && isEditable()) {
+        if (log == null || !isLogComplete || (retainedChanges == 0 && !log.needsFullWrite() && isEditable())) {
             retainedChanges = FieldContents.isEmpty(collection.committed()) ? 0 : RETAINED_CHANGES;
         }
         if (baseline != null && current != null) {
             return compare(actor, baseline, null);
         }
         // The log has the structure, so only the mutable elements are missing. Those of a set are also its keys.
-        return logged == null || current instanceof Set && log != null && log.isEdited()
+        return logged == null || (current instanceof Set && log != null && log.isEdited())
                 ? encodeWhole(actor)
                 : compare(
                         actor,
@@ -279,7 +279,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** Returns the logged edits, or null if they can't be written. */
     private @Nullable FieldChange logged(TrackedCollection log) {
         if (log.needsFullWrite()
-                || log.isEdited() && (collection.hasForeignCodec() || differsFromJournal || !isEditable())) {
+                || (log.isEdited() && (collection.hasForeignCodec() || differsFromJournal || !isEditable()))) {
             return null;
         }
         try {
@@ -352,7 +352,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         follow(actor);
         encoding = null;
         baseline = null;
-        if (change.isEdits() || comparison != null && change.value().length > MAX_SMALL_BYTES) {
+        if (change.isEdits() || (comparison != null && change.value().length > MAX_SMALL_BYTES)) {
             if (comparison != null) {
                 adopt(comparison.next, comparison.mutations);
             }
@@ -366,7 +366,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** An equal collection counts too, because it may be another field's. */
     @Override
     boolean isChanged(A actor) {
-        return hasValueElements() && collection.current(actor) != collection.committed() || super.isChanged(actor);
+        return (hasValueElements() && collection.current(actor) != collection.committed()) || super.isChanged(actor);
     }
 
     // ---- rollback
@@ -409,7 +409,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     @Override
     Copy copy(A actor) {
         var log = log();
-        if (encoding != null || baseline == null && (log == null || collection.hasForeignCodec())) {
+        if (encoding != null || (baseline == null && (log == null || collection.hasForeignCodec()))) {
             return super.copy(actor);
         }
         boolean needsMark = baseline != null && hasOrderMark;

@@ -74,7 +74,7 @@ public final class InitialValues<A> {
         for (var each : candidates) {
             var shown = evidence.getOrDefault(each.field, Evidence.DIFFERENT);
             boolean isBlank = EMPTY.contains(each.encode(actor)[0]);
-            needsWrite |= !isBlank && (shown == Evidence.DIFFERENT || shown == Evidence.NONE && hasAnyValue(actor));
+            needsWrite |= !isBlank && (shown == Evidence.DIFFERENT || (shown == Evidence.NONE && hasAnyValue(actor)));
             if (shown != Evidence.EQUAL || hasFewValues(each, actor)) {
                 kept.add(each.field);
             }
@@ -85,8 +85,8 @@ public final class InitialValues<A> {
     /** A flag or an enum constant may be random although it was equal in all instances so far. */
     private boolean hasFewValues(FieldTracker<A> field, A actor) {
         return FLAGS.contains(field.encode(actor)[0])
-                || state.type.detection(field.field) == Detection.IDENTITY
-                        && state.type.value(actor, field.field) instanceof Enum;
+                || (state.type.detection(field.field) == Detection.IDENTITY
+                        && state.type.value(actor, field.field) instanceof Enum);
     }
 
     private boolean hasAnyValue(A actor) {

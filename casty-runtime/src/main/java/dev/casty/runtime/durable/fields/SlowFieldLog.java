@@ -39,7 +39,7 @@ final class SlowFieldLog {
     /** Takes the contents of the field if its collection has no wrapper, and otherwise null. */
     static void compares(FieldTracker<?> field, Elements elements, @Nullable FieldContents unwrapped) {
         long bytes = elements.mutableBytes();
-        if (bytes >= MIN_BYTES || !elements.isImmutable() && elements.size() >= MIN_ELEMENTS) {
+        if (bytes >= MIN_BYTES || (!elements.isImmutable() && elements.size() >= MIN_ELEMENTS)) {
             report(
                     field,
                     "compares " + elements.size() + " elements and serializes " + (bytes >> 10) + " KiB of",

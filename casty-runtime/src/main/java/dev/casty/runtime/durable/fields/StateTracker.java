@@ -363,7 +363,7 @@ public final class StateTracker<A> {
     public boolean needsSnapshot() {
         return state.isMigrated()
                 || state.isUnknownUnwritten
-                || state.reversion != null && state.reversion.isUnwritten();
+                || (state.reversion != null && state.reversion.isUnwritten());
     }
 
     /** Records that a snapshot of the migrated state is being written. */

@@ -126,7 +126,7 @@ record UnknownData(SortedMap<String, StoredField> fields) {
 
     private static boolean isSensitive(String stored, @Nullable String current) {
         return MarkedType.parse(stored).is(Mark.SENSITIVE)
-                || current != null && MarkedType.parse(current).is(Mark.SENSITIVE);
+                || (current != null && MarkedType.parse(current).is(Mark.SENSITIVE));
     }
 
     private static UnknownComponents components(String name, StoredField field, StateType<?> type) {

@@ -35,7 +35,7 @@ public record EntryStamp(long millis, String message) {
         var out = ByteBuffer.allocate(payload.length + MIN_BYTES + length);
         out.put(payload).put(HEAD).put((byte) (TIME_CHARS + length));
         for (int digit = TIME_CHARS - 1; digit >= 0; digit--) {
-            out.put((byte) (millis >> BITS * digit & Byte.MAX_VALUE));
+            out.put((byte) (millis >> (BITS * digit) & Byte.MAX_VALUE));
         }
         return out.put(name, 0, length).put(TAIL).array();
     }
@@ -54,7 +54,7 @@ public record EntryStamp(long millis, String message) {
             if (payload[at] == TIME_CHARS + length && Arrays.equals(payload, start, at, HEAD, 0, HEAD.length)) {
                 long millis = 0;
                 for (int digit = 0; digit < TIME_CHARS; digit++) {
-                    millis = millis << BITS | payload[++at] & Byte.MAX_VALUE;
+                    millis = millis << BITS | (payload[++at] & Byte.MAX_VALUE);
                 }
                 return new EntryStamp(millis, new String(payload, at + 1, length, StandardCharsets.UTF_8));
             }

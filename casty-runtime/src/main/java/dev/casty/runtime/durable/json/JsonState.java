@@ -70,7 +70,7 @@ public final class JsonState {
         for (int field = 0; field < type.size(); field++) {
             var name = type.key(field).name();
             var value = fields.has(name) ? values.of(field) : new byte[0];
-            if (value == null || value.length > 0 && !writeField(name, value, type.signature(field), out)) {
+            if (value == null || (value.length > 0 && !writeField(name, value, type.signature(field), out))) {
                 return null;
             }
         }

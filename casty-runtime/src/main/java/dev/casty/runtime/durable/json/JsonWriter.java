@@ -63,7 +63,7 @@ final class JsonWriter extends ValueWalker<@Nullable Void> {
     @Override
     protected @Nullable Void jdkValue(Object value) {
         boolean isNumber =
-                value instanceof BigInteger || value instanceof BigDecimal decimal && decimal.scale() <= MAX_SCALE;
+                value instanceof BigInteger || (value instanceof BigDecimal decimal && decimal.scale() <= MAX_SCALE);
         return isNumber ? literal(value.toString()) : string(value.toString());
     }
 

@@ -98,7 +98,7 @@ public record ClusterSpec(String type, byte[] bytes) {
     private static void writeWithLength(ByteBuf out, byte[] value) {
         int left = value.length;
         for (; left > SEVEN_BITS; left >>>= 7) {
-            out.writeByte(left & SEVEN_BITS | MORE);
+            out.writeByte((left & SEVEN_BITS) | MORE);
         }
         out.writeByte(left).writeBytes(value);
     }

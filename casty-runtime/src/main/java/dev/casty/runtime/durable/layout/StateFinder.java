@@ -77,7 +77,7 @@ final class StateFinder {
             return new Found(home, atHome);
         }
         // The sequence number of a deleted state keeps a child's reminder from bringing its parent back.
-        boolean isAway = exists(away) || atHome.sequence() == 0 && away.sequence() > 0;
+        boolean isAway = exists(away) || (atHome.sequence() == 0 && away.sequence() > 0);
         return isAway ? new Found(home.other(), away) : new Found(home, atHome);
     }
 

@@ -214,7 +214,7 @@ public final class EventLog implements StatePart {
         int length = in.unpackArrayHeader();
         int count = in.unpackInt();
         var last = window.last();
-        if (count < 1 || length != 2 && (length != 1 || last == null)) {
+        if (count < 1 || (length != 2 && (length != 1 || last == null))) {
             throw new CodecException(
                     "expected logged events, but found a count of " + count + " in " + length + " values");
         }

@@ -28,7 +28,7 @@ public record Incarnation(long id, LogPosition predecessor, boolean isDeleted) {
         }
         return position.equals(LogPosition.START)
                 || position.equals(start())
-                || predecessor.incarnation() == UNKNOWN && position.run() == 0 && position.incarnation() != id;
+                || (predecessor.incarnation() == UNKNOWN && position.run() == 0 && position.incarnation() != id);
     }
 
     /** Whether a position is the start of the next incarnation, which has not begun yet. */

@@ -313,7 +313,7 @@ public final class Outbox implements StatePart {
     /** Keeps the counters current: every entry needs them, and an actor may have 100,000 sequences. */
     private void updateCounts(DeliverySequence sequence) {
         int size = sequence.pending.size();
-        boolean isUnfinished = size > 0 || sequence.isDone() && sequence.lastConfirmed != null;
+        boolean isUnfinished = size > 0 || (sequence.isDone() && sequence.lastConfirmed != null);
         pending += size - sequence.countedPending;
         unfinished += (isUnfinished ? 1 : 0) - (sequence.isCountedUnfinished ? 1 : 0);
         pendingBytes += sequence.pendingBytes - sequence.countedBytes;

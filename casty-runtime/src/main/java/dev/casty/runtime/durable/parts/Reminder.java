@@ -49,15 +49,15 @@ public record Reminder(
             return ours;
         }
         boolean isEarlier = ours.dueMillis < theirs.dueMillis
-                || ours.dueMillis == theirs.dueMillis
-                        && Arrays.compare(ours.message.bytes(), theirs.message.bytes()) <= 0;
+                || (ours.dueMillis == theirs.dueMillis
+                        && Arrays.compare(ours.message.bytes(), theirs.message.bytes()) <= 0);
         boolean isSeries =
                 ours.intervalMillis > 0 && ours.intervalMillis == theirs.intervalMillis && ours.carries(theirs.message);
         return isEarlier == isSeries ? theirs : ours;
     }
 
     private static boolean isSame(@Nullable Reminder one, @Nullable Reminder other) {
-        return one == null || other == null
+        return (one == null || other == null)
                 ? one == other
                 : one.matches(other.dueMillis, other.intervalMillis, other.message);
     }

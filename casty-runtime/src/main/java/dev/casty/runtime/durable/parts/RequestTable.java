@@ -350,9 +350,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             var ours = get(other.key());
             if (ours == null
                     || other.number() > ours.number()
-                    || other.number() == ours.number()
+                    || (other.number() == ours.number()
                             && ours.reply().isPending()
-                            && !other.reply().isPending()) {
+                            && !other.reply().isPending())) {
                 edit(other.key(), other);
             }
         }

@@ -87,7 +87,7 @@ public final class SkippedNumbers {
                         each.number() == number && each.refusal().reason().equals(refusal.reason()))) {
             known.removeIf(each -> each.number() == number);
             known.add(new Cause(number, refusal));
-            while (known.size() > MAX_FAILURES || known.size() > 1 && bytesOf(known) > MAX_CAUSE_BYTES) {
+            while (known.size() > MAX_FAILURES || (known.size() > 1 && bytesOf(known) > MAX_CAUSE_BYTES)) {
                 known.removeFirst();
             }
             writeCauses(known);

@@ -176,13 +176,13 @@ public final class StateParts {
         return hasPendingReminder()
                 || hasOpenCalls()
                 || hasUnannouncedReplies()
-                || hasOutbox() && outbox().pending() > 0;
+                || (hasOutbox() && outbox().pending() > 0);
     }
 
     /** Whether a delivery, a call or a stashed message is unfinished. Other threads get an estimate. */
     public boolean hasMessages() {
-        return all[OUTBOX] instanceof Outbox outbox && outbox.pending() > 0
-                || all[CALLS] instanceof CallTable calls && !calls.isEmpty()
+        return (all[OUTBOX] instanceof Outbox outbox && outbox.pending() > 0)
+                || (all[CALLS] instanceof CallTable calls && !calls.isEmpty())
                 || hasUnannouncedReplies()
                 || hasStashedMessages();
     }
@@ -292,7 +292,7 @@ public final class StateParts {
      * @param spec is stored if the state inherits work, because only a tombstone can be reactivated without one
      */
     public void beginIncarnation(Supplier<byte @Nullable []> spec) {
-        boolean inheritsWork = hasOutbox() && !outbox().sequences().isEmpty() || hasUnannouncedReplies();
+        boolean inheritsWork = (hasOutbox() && !outbox().sequences().isEmpty()) || hasUnannouncedReplies();
         if (inheritsWork && activationRecord().bytes() == null) {
             activationRecord().set(spec.get());
             activationRecord().accept();
@@ -440,7 +440,7 @@ public final class StateParts {
             if (part != null) {
                 values[index] = part.change(encoder);
                 boolean isIgnored = ignoresReceipts
-                        && (index == MARKS || index == REQUESTS || index == OUTBOX && outbox().pending() == 0);
+                        && (index == MARKS || index == REQUESTS || (index == OUTBOX && outbox().pending() == 0));
                 needsEntry |= values[index] != null && !part.canWait() && !isIgnored;
             }
         }

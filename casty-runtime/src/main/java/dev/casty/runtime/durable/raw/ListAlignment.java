@@ -20,7 +20,7 @@ final class ListAlignment {
         int added = after.size() - before.size();
         if (first == null
                 || first.equals(last)
-                || added >= 0 && after.subList(0, before.size()).equals(before)) {
+                || (added >= 0 && after.subList(0, before.size()).equals(before))) {
             return first;
         }
         return added >= 0 && after.subList(added, after.size()).equals(before) ? last : null;

@@ -35,8 +35,8 @@ record TypePair(TypeShape stored, TypeShape current) {
 
     /** Whether a value is a collection, an optional or a map. */
     boolean hasElements(RawValue value) {
-        return stored instanceof Elements && value.type() == ValueType.ARRAY
-                || stored instanceof Entries && value.type() == ValueType.MAP;
+        return (stored instanceof Elements && value.type() == ValueType.ARRAY)
+                || (stored instanceof Entries && value.type() == ValueType.MAP);
     }
 
     boolean isSealed() {
@@ -65,7 +65,7 @@ record TypePair(TypeShape stored, TypeShape current) {
 
     /** Whether either release has marked a part. */
     boolean is(String name, Mark mark) {
-        return stored instanceof Composite parts && parts.is(name, mark) || isNow(name, mark);
+        return (stored instanceof Composite parts && parts.is(name, mark)) || isNow(name, mark);
     }
 
     boolean isNow(String name, Mark mark) {
@@ -86,8 +86,8 @@ record TypePair(TypeShape stored, TypeShape current) {
                                     ? !isNow(name, Mark.DROPPED)
                                     : part(name).lacksAny(visited));
         }
-        return stored instanceof Elements && child(0).lacksAny(visited)
-                || stored instanceof Entries && (child(0).lacksAny(visited) || child(1).lacksAny(visited));
+        return (stored instanceof Elements && child(0).lacksAny(visited))
+                || (stored instanceof Entries && (child(0).lacksAny(visited) || child(1).lacksAny(visited)));
     }
 
     /** Whether a component is read as the same value if it is left out. */

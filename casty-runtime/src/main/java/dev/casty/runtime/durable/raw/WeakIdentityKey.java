@@ -16,7 +16,7 @@ public final class WeakIdentityKey extends WeakReference<Object> {
     @Override
     public boolean equals(@Nullable Object other) {
         var referent = get();
-        return this == other || referent != null && other instanceof WeakIdentityKey that && that.refersTo(referent);
+        return this == other || (referent != null && other instanceof WeakIdentityKey that && that.refersTo(referent));
     }
 
     @Override

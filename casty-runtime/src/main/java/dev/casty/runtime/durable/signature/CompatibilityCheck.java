@@ -91,8 +91,8 @@ final class CompatibilityCheck {
 
     private static boolean isReadable(Scalar written, Scalar read) {
         return written.equals(read)
-                || read.isIn(NUMBERS) && (written.isIn(NUMBERS) || written.letter() == 'C')
-                || read.isIn(STRINGS) && written.isIn(STRINGS) && (read.letter() == 'T' || written.letter() == 'T');
+                || (read.isIn(NUMBERS) && (written.isIn(NUMBERS) || written.letter() == 'C'))
+                || (read.isIn(STRINGS) && written.isIn(STRINGS) && (read.letter() == 'T' || written.letter() == 'T'));
     }
 
     private static boolean isBytes(TypeShape written) {

@@ -100,7 +100,7 @@ abstract class IndexTrackedCollection<E, C extends SequencedCollection<E>> exten
     private void recordRemovals(int[] indexes, int removedCount, boolean completed) {
         if (removedCount == indexes.length && removedCount > 0) {
             removedAt(indexes);
-        } else if (removedCount != 0 || completed && indexes.length > 0) {
+        } else if (removedCount != 0 || (completed && indexes.length > 0)) {
             recordUnknownChange();
         }
     }

@@ -23,7 +23,7 @@ public final class OrderMarks {
     /** Whether the value at an offset is a marked collection. */
     public static boolean isAt(byte[] bytes, int offset) {
         int key = offset + LONG_HEADER;
-        if (key > bytes.length || (bytes[offset] & 0xff) != ARRAY32 && (bytes[offset] & 0xff) != MAP32) {
+        if (key > bytes.length || ((bytes[offset] & 0xff) != ARRAY32 && (bytes[offset] & 0xff) != MAP32)) {
             return false;
         }
         return hasHeader(bytes, offset, bytes[offset] & 0xff, 0)

@@ -54,7 +54,7 @@ class TrackedLinkedList<E> extends TrackedRootList<E> implements ListDeque<E>, S
     private static boolean isDequeEdit(IndexedEdit<?> edit) {
         return edit instanceof IndexedEdit.Append
                 || edit instanceof IndexedEdit.Remove
-                || edit instanceof IndexedEdit.Insert<?> insert && insert.index() == 0 && insert.weight() == 1;
+                || (edit instanceof IndexedEdit.Insert<?> insert && insert.index() == 0 && insert.weight() == 1);
     }
 
     @Override

@@ -251,7 +251,7 @@ final class Coordinator implements TransactionTarget {
         }
         boolean isRefusal = isRefused
                 || participants.stream().anyMatch(each -> each.declares(thrown))
-                || observer != null && observer.isRefusal(thrown);
+                || (observer != null && observer.isRefusal(thrown));
         if (isRefusal && attempt.hasId() && (observer == null || observer.keepsRefusals())) {
             storeRefusal();
         } else {

@@ -57,7 +57,7 @@ final class Entrance {
     /** Whether a failure of the current thread's transaction would cost a handler one of its attempts. */
     static boolean isForRetriedHandler() {
         return CurrentWay.get().isRetried()
-                || Runner.currentTask() instanceof SendingActor actor && actor.receivedMark() != null;
+                || (Runner.currentTask() instanceof SendingActor actor && actor.receivedMark() != null);
     }
 
     /** Requests the hold of a participant, once the transaction may start and has looked its id up. Blocks. */
@@ -68,7 +68,7 @@ final class Entrance {
             ticket = queue.arrive(
                     queuesForAll || queue.isOverloaded() ? paths : List.of(path), deadlineNanos, isForRetriedHandler());
         }
-        if (!transactions.holds().waits.await(ticket.start, deadlineNanos) || isFirst && !awaitLease()) {
+        if (!transactions.holds().waits.await(ticket.start, deadlineNanos) || (isFirst && !awaitLease())) {
             return Thread.currentThread().isInterrupted()
                     ? new Failed(Kind.PERMANENT, "the thread was interrupted while it waited for " + path, null)
                     : new Failed(

@@ -77,8 +77,8 @@ final class Compaction {
                 || segments.getFirst().number() < scrubBefore
                 || superseded > index.liveBytes() + Math.max(segmentBytes, (long) segments.size() * UNUSED_BYTES)
                 // Once the disk has been full, a lower threshold applies to the segments that existed at that time.
-                || segments.getFirst().number() + 1 < spare.fullSince()
-                        && superseded > index.liveBytes() / 4 + segmentBytes;
+                || (segments.getFirst().number() + 1 < spare.fullSince()
+                        && superseded > index.liveBytes() / 4 + segmentBytes);
     }
 
     /** Copies about {@code bytes} bytes, and deletes the segment once nothing in it is live. Returns whether it did. */

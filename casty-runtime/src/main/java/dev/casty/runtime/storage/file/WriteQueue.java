@@ -105,7 +105,7 @@ final class WriteQueue {
         spin(spinPolicy, () -> false);
         lock.lock();
         try {
-            while (callerIsDraining || queued.isEmpty() && !closing) {
+            while (callerIsDraining || (queued.isEmpty() && !closing)) {
                 if (callerIsDraining) {
                     hasWork.awaitUninterruptibly();
                 } else if (!hasIdleWork.getAsBoolean()) {

@@ -14,7 +14,7 @@ public final class Partitioning {
      */
     public static boolean isSerial(Projector projection) {
         return projection.partitions() == 1
-                || projection.emitters().size() > 1 && projection.partitionBy().isEmpty();
+                || (projection.emitters().size() > 1 && projection.partitionBy().isEmpty());
     }
 
     /** Returns the name of a projection's partition key, or an empty string if it is partitioned by emitter. */
@@ -24,6 +24,6 @@ public final class Partitioning {
 
     /** Returns the number whose remainder selects the partition for an emitter or a key. It is never negative. */
     public static int hash(String value) {
-        return (int) (StableHash.of(value) >>> Integer.SIZE + 1);
+        return (int) (StableHash.of(value) >>> (Integer.SIZE + 1));
     }
 }

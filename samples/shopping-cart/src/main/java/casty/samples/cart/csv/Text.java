@@ -23,7 +23,7 @@ final class Text {
 
     private static String decode(byte[] bytes) {
         if (bytes.length >= 2) {
-            int start = (bytes[0] & 0xFF) << 8 | bytes[1] & 0xFF;
+            int start = (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
             if (start == 0xFEFF || start == 0xFFFE) {
                 return new String(bytes, UTF_16);
             }

@@ -121,8 +121,8 @@ public final class Bookkeeping {
 
     private boolean hasUnwritten() {
         var parts = activation.parts;
-        return parts.hasOutbox() && parts.outbox().hasUnwritten()
-                || parts.hasMarks() && parts.marks().hasUnwritten();
+        return (parts.hasOutbox() && parts.outbox().hasUnwritten())
+                || (parts.hasMarks() && parts.marks().hasUnwritten());
     }
 
     private void flushIfQuiet() {

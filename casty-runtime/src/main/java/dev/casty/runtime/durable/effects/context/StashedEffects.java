@@ -74,9 +74,9 @@ public final class StashedEffects {
     /** Whether a delivery or a call has to wait: for its predecessor, given the last handled number, or for the retry of a stashed one. */
     public boolean isEarly(DeliveredMessage delivered, long last) {
         return delivered.previous() > last
-                || activation.parts.hasStash()
+                || (activation.parts.hasStash()
                         && activation.inbox.holdsBack(channelsOf(
-                                delivered.sequence(), delivered.delivery().terms()));
+                                delivered.sequence(), delivered.delivery().terms())));
     }
 
     /** The id of the sequence is all that is known about a message without terms. */

@@ -32,7 +32,7 @@ record ErasedMessages(String path, Surroundings surroundings) {
     StoredMessage event(StoredMessage event, @Nullable ActorType<?, ?> emitter) {
         int number = emitter == null ? -1 : MessageCodecs.numberOfStoredEvent(emitter, event.type());
         try {
-            if (emitter == null || number < 0 && Signatures.hasMarks(event.signature())) {
+            if (emitter == null || (number < 0 && Signatures.hasMarks(event.signature()))) {
                 return byMarks(event, Signatures.UNKNOWN);
             }
             var marked = Signatures.hasMarks(event.signature())

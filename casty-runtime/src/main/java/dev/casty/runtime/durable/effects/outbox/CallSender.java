@@ -165,7 +165,7 @@ public final class CallSender {
 
     boolean isWithdrawn(OutboxEntry entry) {
         var call = open.get(entry.id());
-        return call == null || !call.isPending() || call.hasDeadline && call.nanosLeft() <= 0;
+        return call == null || !call.isPending() || (call.hasDeadline && call.nanosLeft() <= 0);
     }
 
     /** Whether a call is pending that only an answer can end. */
@@ -181,7 +181,7 @@ public final class CallSender {
         }
         boolean isInProcess = receiver instanceof HostedActor || receiver instanceof HostedPath;
         // A local address means nothing to a receiver that is on another node, or may move to one.
-        return !isLocal() || isInProcess && receiver.path().startsWith("/") ? address : RequestTag.POLLING_CALLER;
+        return !isLocal() || (isInProcess && receiver.path().startsWith("/")) ? address : RequestTag.POLLING_CALLER;
     }
 
     private boolean isLocal() {

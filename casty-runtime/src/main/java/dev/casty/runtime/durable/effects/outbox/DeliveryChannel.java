@@ -101,9 +101,9 @@ final class DeliveryChannel {
                 && inFlight < window
                 && (head == null
                         || head == delivery
-                        || head.entry.sequence() == delivery.entry.sequence()
+                        || (head.entry.sequence() == delivery.entry.sequence()
                                 && !delivery.entry.isResent()
-                                && !head.isLimited);
+                                && !head.isLimited));
     }
 
     /** Returns the number that the receiver must have handled first, encoded as in {@code DeliveryPosition}. */

@@ -133,7 +133,7 @@ final class DeliveryRetries {
     private static boolean isHandlerFailure(Throwable failure) {
         return failure instanceof UnhandledMessageException
                 || isUndecodable(failure)
-                || failure instanceof ActorFailedException && !(failure.getCause() instanceof JournalException);
+                || (failure instanceof ActorFailedException && !(failure.getCause() instanceof JournalException));
     }
 
     private static boolean isUndecodable(Throwable failure) {

@@ -102,7 +102,7 @@ final class Destination {
      * The latter can happen to replicas and to the journals of two processes, but not within one journal.
      */
     boolean mayHaveCopies(Activation sender) {
-        return unconfirmedAttempts > 0 || sender.generation() < 0 && !isInProcess(sender);
+        return unconfirmedAttempts > 0 || (sender.generation() < 0 && !isInProcess(sender));
     }
 
     /** Whether both actors are in this process, and neither can move. */

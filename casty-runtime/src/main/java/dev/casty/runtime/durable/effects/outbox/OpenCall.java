@@ -396,7 +396,7 @@ final class OpenCall {
                         case PENDING, NO_REPLY -> Count.CALLS_UNKNOWN;
                     });
         }
-        boolean hasExpired = hasDeadline && !deadline.isSet() || isInGrace;
+        boolean hasExpired = (hasDeadline && !deadline.isSet()) || isInGrace;
         stopWaiting();
         offerResult();
         if (hasExpired) {

@@ -325,7 +325,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
             var failure = head.finalFailure;
             // A call has a result in any case, so it is never kept as a dead letter.
-            if (head.isHandled || failure != null && head.entry.message().isCall()) {
+            if (head.isHandled || (failure != null && head.entry.message().isCall())) {
                 if (!head.isHandled) {
                     calls().undeliverable(head.entry);
                 }
@@ -375,7 +375,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         }
         var sequence = head.entry.sequence();
         boolean closes = sequence != destination.current && sequence.isDone();
-        if (closes || mustCommit && channel.head() != null) {
+        if (closes || (mustCommit && channel.head() != null)) {
             channel.awaitCommit();
             activation.afterWrite(() -> {
                 if (closes && destination.sequences.remove(sequence)) {
@@ -545,7 +545,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
 
     /** See {@link dev.casty.runtime.durable.effects.ActorEffects#closesChannelsFirst}. */
     public boolean closeBeforePassivation() {
-        if (!recovered.isEmpty() || closer.isEmpty() && !sweeper.canClose()) {
+        if (!recovered.isEmpty() || (closer.isEmpty() && !sweeper.canClose())) {
             return false;
         }
         closer.passivateWhenDone();

@@ -60,7 +60,7 @@ final class ReplyReleases {
             heldBack.remove(to); // the backoff after a handler's failure is not cut short
         }
         // The sequence of a single call is closed right after its result, which releases the reply.
-        if (isHeldBack || failure == null && (to.isSteady() || to.unconfirmedAttempts > 0)) {
+        if (isHeldBack || (failure == null && (to.isSteady() || to.unconfirmedAttempts > 0))) {
             sequences.put(sequence, to);
             commitSoon();
         }

@@ -108,7 +108,7 @@ final class SequenceSweeper {
             }
             destination.sequences.removeIf(each -> {
                 boolean isFinished = !each.isOpen()
-                        || each != destination.current && each.pending().isEmpty();
+                        || (each != destination.current && each.pending().isEmpty());
                 if (isFinished && each.isOpen() && each.isDone()) {
                     closings.add(closer.prepare(each, destination, isUrgent));
                 }

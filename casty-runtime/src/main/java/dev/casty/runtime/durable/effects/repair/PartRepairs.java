@@ -221,8 +221,8 @@ public final class PartRepairs {
     private boolean cancel(EffectReport effect) {
         var reminder = parts.hasReminders() ? parts.reminders().get(EffectIds.base(effect.id())) : null;
         if (reminder == null
-                || (reminder.intervalMillis() == 0 || effect.status() == Status.FAILING)
-                        && reminder(effect.id()) == null) {
+                || ((reminder.intervalMillis() == 0 || effect.status() == Status.FAILING)
+                        && reminder(effect.id()) == null)) {
             return false;
         }
         report(effect);

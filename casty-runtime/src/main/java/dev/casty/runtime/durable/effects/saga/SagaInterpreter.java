@@ -312,7 +312,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         var state = driver.state();
         boolean isUnderway = state.stage() == Stage.CALLING || state.work().effect() != SagaState.Effect.NONE;
         if (state.completed().stream().anyMatch(driver.plan::needsUndo)
-                || isUnderway && driver.plan.hasUndo(state.step())) {
+                || (isUnderway && driver.plan.hasUndo(state.step()))) {
             throw new IllegalStateException(methods.name() + " must not delete its state at the step " + state.step()
                     + ", because that would leave it half done: send it Cancel, and wait for its end");
         }

@@ -111,7 +111,7 @@ final class SagaLedger {
         var work = state.work();
         return state.stage() == Stage.BLOCKED
                 || state.stage() == Stage.DECIDING
-                || work.isUndo() && state.phase() == Phase.RUNNING
+                || (work.isUndo() && state.phase() == Phase.RUNNING)
                 || work.effect().isOfTransaction()
                 || !work.givenUp().isEmpty()
                 || !state.replacements().equals(Replacements.NONE)

@@ -202,7 +202,7 @@ final class SagaMachine {
     void transactionEnded(Outcome outcome) {
         if (outcome == Outcome.COMMITTED || work.effect() == Effect.TRANSACTION_COMMITTED) {
             work = work.with(Effect.TRANSACTION_COMMITTED);
-        } else if (outcome == Outcome.REFUSED || outcome == Outcome.ABORTED && work.effect() == Effect.NONE) {
+        } else if (outcome == Outcome.REFUSED || (outcome == Outcome.ABORTED && work.effect() == Effect.NONE)) {
             work = work.with(Effect.NONE);
         } else {
             work = work.with(Effect.TRANSACTION_IN_DOUBT);
@@ -257,7 +257,7 @@ final class SagaMachine {
     private boolean mindsExternalWork() {
         return current().hasRequest()
                 && (current().isPointOfNoReturn()
-                        || current().undo() != null && current().undoReach().isExternal());
+                        || (current().undo() != null && current().undoReach().isExternal()));
     }
 
     /**
@@ -378,7 +378,8 @@ final class SagaMachine {
     /** Withdrawing some of several calls could leave a step half done, which only an undo method repairs. */
     private Next giveUpCalls(String why) {
         boolean mustFinish = !current().isOptional() && (isAtFinalStep() || !point.isEmpty());
-        if (!work.givenUp().isEmpty() || mustFinish && (work.calls() == Work.SEVERAL || work.effect() != Effect.NONE)) {
+        if (!work.givenUp().isEmpty()
+                || (mustFinish && (work.calls() == Work.SEVERAL || work.effect() != Effect.NONE))) {
             return Next.NOTHING;
         }
         work = work.givenUp(why);
@@ -402,7 +403,7 @@ final class SagaMachine {
         boolean isUnderway = stage == Stage.CALLING || work.effect() != Effect.NONE;
         boolean isAtPoint =
                 !givesUpStep && isUnderway && isAtFinalStep() && current().isPointOfNoReturn();
-        return isAtPoint || stage == Stage.BLOCKED && !work.isUndo()
+        return isAtPoint || (stage == Stage.BLOCKED && !work.isUndo())
                 ? Optional.of("can't be canceled, because its step " + step + " may have taken effect")
                 : Optional.empty();
     }
@@ -438,13 +439,13 @@ final class SagaMachine {
     private Next failed(String failure) {
         work = work.failed(failure);
         boolean hasEffect = work.effect() != Effect.NONE;
-        if (isTransactionInDoubt() || work.effect() == Effect.TRANSACTION_COMMITTED && work.calls() == 0) {
+        if (isTransactionInDoubt() || (work.effect() == Effect.TRANSACTION_COMMITTED && work.calls() == 0)) {
             return block();
         } else if (current().isOptional()) {
             return hasEffect && current().undo() != null
                     ? moveTo(phase, step, Stage.ATTEMPTING, Work.of(true, work.effect()), Next.BEGIN)
                     : proceed();
-        } else if (!point.isEmpty() || hasEffect && isAtFinalStep()) {
+        } else if (!point.isEmpty() || (hasEffect && isAtFinalStep())) {
             return block();
         }
         fail(step + " " + work.failure());

@@ -104,7 +104,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
                     : thrown;
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)
-                    || session.transaction != null && session.transaction.wasRefusedWith(e);
+                    || (session.transaction != null && session.transaction.wasRefusedWith(e));
             if (isRefusal || RetryPolicy.aborts(message, type, e)) {
                 return new Returned(session.leave(), e, true, !isRefusal);
             }

@@ -58,7 +58,7 @@ record SagaPlan(String saga, List<SagaStep> steps, Predicate<String> lacksStepAf
 
     /** Whether undoing the saga would reverse earlier steps but leave this one, such as the credit after a debit. */
     boolean isFinal(SagaStep step, List<Completed> earlier) {
-        return step.isPointOfNoReturn() || step.reach() != SagaStep.Reach.NONE && lacksUndo(step, earlier);
+        return step.isPointOfNoReturn() || (step.reach() != SagaStep.Reach.NONE && lacksUndo(step, earlier));
     }
 
     private boolean lacksUndo(SagaStep step, List<Completed> earlier) {
@@ -86,7 +86,7 @@ record SagaPlan(String saga, List<SagaStep> steps, Predicate<String> lacksStepAf
             boolean isStep = each.kind() == SagaStep.Kind.STEP;
             if (each.isRetired()) {
                 continue;
-            } else if (each.isPointOfNoReturn() || undeclared != null && !(isStep && each.isOptional())) {
+            } else if (each.isPointOfNoReturn() || (undeclared != null && !(isStep && each.isOptional()))) {
                 return Optional.ofNullable(undeclared);
             }
             undeclared = isStep && each.undo() == null ? each.name() : undeclared;

@@ -182,10 +182,10 @@ public final class SagaSession {
         }
         var retry = RetryPolicy.settingsOf(message, to.actorType());
         return scope != Scope.STEP
-                || reliesOnStep
+                || (reliesOnStep
                         && retry.maxAttempts().isEmpty()
                         && retry.timeLimit().isEmpty()
-                        && retry.abortOn().isEmpty();
+                        && retry.abortOn().isEmpty());
     }
 
     /** Whether a method with a role in the saga is running, as opposed to an ordinary handler or hook. */

@@ -75,7 +75,7 @@ final class StepTransaction implements TransactionObserver {
                     + " once(id.toString())");
         } else if (outcome == Outcome.COMMITTED
                 || outcome == Outcome.REFUSED
-                || !id.isEmpty() && !id.equals(requestId)) {
+                || (!id.isEmpty() && !id.equals(requestId))) {
             throw rejection("the step " + step.name() + " has already run another one, and can only be undone as a"
                     + " whole. Use one step for each transaction");
         }
@@ -118,7 +118,8 @@ final class StepTransaction implements TransactionObserver {
 
     @Override
     public void afterTransaction(Outcome latest, @Nullable RuntimeException thrown) {
-        boolean addsNothing = outcome == Outcome.COMMITTED || outcome == Outcome.IN_DOUBT && latest == Outcome.ABORTED;
+        boolean addsNothing =
+                outcome == Outcome.COMMITTED || (outcome == Outcome.IN_DOUBT && latest == Outcome.ABORTED);
         if (!addsNothing) {
             outcome = latest;
             refusal = latest == Outcome.REFUSED ? thrown : null;

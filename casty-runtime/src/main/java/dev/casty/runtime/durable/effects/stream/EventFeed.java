@@ -234,7 +234,7 @@ final class EventFeed {
 
     private void onReadFailed(AskException cause) {
         boolean isStopped = cause instanceof ActorStoppedException;
-        if (cause instanceof UnhandledMessageException || isStopped && stoppedNanos >= MAX_STOPPED_NANOS) {
+        if (cause instanceof UnhandledMessageException || (isStopped && stoppedNanos >= MAX_STOPPED_NANOS)) {
             fail(cause);
             return;
         }

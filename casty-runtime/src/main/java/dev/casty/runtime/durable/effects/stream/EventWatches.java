@@ -141,7 +141,7 @@ public final class EventWatches implements ActorEndpoint {
         for (var watch : watches.values()) {
             var path = watch.request.path();
             boolean isDue = now - watch.sinceNanos >= RENEWAL_NANOS;
-            if (watch.ownership == null || watch.ownership != ownership(path) || isDue && watch.waiting.isEmpty()) {
+            if (watch.ownership == null || watch.ownership != ownership(path) || (isDue && watch.waiting.isEmpty())) {
                 remove(path);
             } else if (isDue) {
                 watch.sinceNanos = now;

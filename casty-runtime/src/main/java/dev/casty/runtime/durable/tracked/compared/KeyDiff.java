@@ -99,7 +99,7 @@ final class KeyDiff implements MapEdit.EntryCodec<Bytes, Bytes> {
         boolean hasDistinctKeys = after.kind != FieldContents.Kind.OTHER;
         if (written.cardinality() == after.size()
                 || removed.stream().anyMatch(index -> before.keys.encoded(index) == Column.UNKNOWN)
-                || hasDistinctKeys && (before.keys.hasDuplicates() || after.keys.hasDuplicates())) {
+                || (hasDistinctKeys && (before.keys.hasDuplicates() || after.keys.hasDuplicates()))) {
             return Difference.WHOLE;
         }
         boolean isLegacy = hasDistinctKeys && removed.stream().allMatch(before.keys::isEqualToItsCopy);

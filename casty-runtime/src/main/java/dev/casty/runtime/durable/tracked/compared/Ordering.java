@@ -41,7 +41,7 @@ record Ordering(Kind kind, @Nullable Comparator<?> comparator) {
         var keys = collection instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) collection;
         if (collection instanceof PriorityQueue<?> queue) {
             return new Ordering(Kind.SORTED, queue.comparator());
-        } else if (!(keys instanceof Set) || !isKeyed && declared != FieldContents.Kind.OTHER) {
+        } else if (!(keys instanceof Set) || (!isKeyed && declared != FieldContents.Kind.OTHER)) {
             return new Ordering(Kind.POSITION, null);
         } else if (collection instanceof IdentityHashMap) {
             return new Ordering(Kind.IDENTITY, null);
@@ -62,6 +62,6 @@ record Ordering(Kind kind, @Nullable Comparator<?> comparator) {
 
     /** Whether edits can turn a stored collection with the earlier ordering into one with this ordering. */
     boolean canFollow(Ordering earlier) {
-        return equals(earlier) || kind == Kind.HASH && earlier.kind == Kind.INSERTION;
+        return equals(earlier) || (kind == Kind.HASH && earlier.kind == Kind.INSERTION);
     }
 }

@@ -52,8 +52,8 @@ public final class PrivateCollections {
     /** With a message, only its handlers count. Otherwise all handlers, hooks and callbacks do. */
     public static boolean isFromHandlerPrivate(StateType<?> type, int field, @Nullable Object message) {
         return FROM_HANDLER.get(type.getClass()).test(field)
-                || message != null
-                        && fromMessage(type.getClass(), message.getClass()).test(field);
+                || (message != null
+                        && fromMessage(type.getClass(), message.getClass()).test(field));
     }
 
     private static IntPredicate fromMessage(Class<?> stateType, Class<?> message) {

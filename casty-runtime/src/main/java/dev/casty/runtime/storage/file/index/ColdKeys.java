@@ -224,7 +224,7 @@ final class ColdKeys {
     }
 
     private static long filterBit(long hash) {
-        return 1L << (hash >>> Long.SIZE - 6);
+        return 1L << (hash >>> (Long.SIZE - 6));
     }
 
     static long hash(byte[] bytes, int start, int length) {
@@ -235,7 +235,7 @@ final class ColdKeys {
         }
         long last = 0;
         for (; at < start + length; at++) {
-            last = last << Byte.SIZE | bytes[at] & 0xff;
+            last = last << Byte.SIZE | (bytes[at] & 0xff);
         }
         return mix(hash ^ last);
     }

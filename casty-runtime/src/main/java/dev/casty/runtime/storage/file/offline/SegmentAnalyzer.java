@@ -61,7 +61,7 @@ final class SegmentAnalyzer {
      */
     SegmentAnalyzer run(boolean damaged, KeyIndex index) {
         var cursor = new RecordCursor(number, bytes);
-        while (cursor.next() || damaged && skipHole(cursor)) {
+        while (cursor.next() || (damaged && skipHole(cursor))) {
             if (broken) {
                 resume(cursor);
             } else {

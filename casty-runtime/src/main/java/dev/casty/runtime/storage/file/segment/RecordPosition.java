@@ -29,12 +29,12 @@ public record RecordPosition(
 
     /** Returns whether this record sorts before the given piece of the given entry. */
     public boolean isBefore(long otherSequence, int otherPiece) {
-        return sequence < otherSequence || sequence == otherSequence && piece < otherPiece;
+        return sequence < otherSequence || (sequence == otherSequence && piece < otherPiece);
     }
 
     /** Returns whether a key that has only this entry is deleted or incomplete. */
     public boolean isDeletedOrIncompleteAlone() {
-        return kind == Entry.Kind.DELETION || kind == Entry.Kind.CHANGE && sequence != 1;
+        return kind == Entry.Kind.DELETION || (kind == Entry.Kind.CHANGE && sequence != 1);
     }
 
     /** Returns whether this record completes a snapshot or deletion, which supersedes all earlier entries. */

@@ -81,7 +81,7 @@ final class Limiter {
         if (progressMillis == null
                 || now < progressMillis
                 || granted > 0
-                || before != null && report.held() < before.held()) {
+                || (before != null && report.held() < before.held())) {
             progressMillis = now;
         }
         boolean isBlocked = report.wanted() > 0 && freePermits <= 0 && freeStarts > 0;
@@ -106,7 +106,7 @@ final class Limiter {
         for (var node : List.copyOf(contacts.keySet())) {
             long silence = Math.abs(
                     now - Objects.requireNonNull(contacts.get(node), "contact").millis());
-            if (silence > PermitReport.LEASE_MILLIS || report.isOnlyProcess() && node != report.node()) {
+            if (silence > PermitReport.LEASE_MILLIS || (report.isOnlyProcess() && node != report.node())) {
                 contacts.remove(node);
                 var lost = holders.remove(node);
                 addStarts(limit, lost == null ? 0 : lost.unused(), now);
