@@ -24,7 +24,7 @@ import javax.lang.model.util.ElementFilter;
  * <pre>
  * cart.add(item)               cart.ask(new CartOp.Add(item))
  * cart.send().add(item)        cart.send(new CartOp.Add(item))
- * cart.askAsync().add(item)    cart.ask(new CartOp.Add(item))
+ * cart.askAsync().add(item)    cart.askAsync(new CartOp.Add(item))
  * cart.ask(limit).add(item)    cart.$timeout(limit).ask(new CartOp.Add(item))
  * cart::add                    cart::ask
  * </pre>
@@ -141,7 +141,7 @@ public final class OperationCalls {
 
     /** The interface's qualified name is one token, so that its first part can't be mistaken for a variable. */
     private static void replaceCall(MemberCode code, int name, OperationCall call, Map<Integer, List<String>> edits) {
-        var verb = call.form() == Form.ONE_WAY ? "send" : "ask";
+        var verb = call.form() == Form.ONE_WAY ? "send" : call.form() == Form.ASYNC ? "askAsync" : "ask";
         if (code.tokens().is(name - 1, "::")) {
             edits.put(code.origin(name), List.of(verb));
             return;
