@@ -164,7 +164,14 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
             HandlerInvoker.process(this, element, null);
         } else {
             switch (envelope) {
-                case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
+                case DeliveredMessage delivered -> {
+                    var limit = type().limit(delivered.message());
+                    if (limit == null) {
+                        HandlerInvoker.handleDelivery(this, delivered);
+                    } else {
+                        HandlerInvoker.handleLimited(this, delivered, limit);
+                    }
+                }
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask when ask.message() instanceof RuntimeRequest -> HandlerInvoker.answer(this, ask);
                 case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, ask.observed());
@@ -550,8 +557,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
             }
         });
     }
-
-    // ---- as the receiver of a message
 
     @Override
     public void reportRefusal(Throwable cause) {

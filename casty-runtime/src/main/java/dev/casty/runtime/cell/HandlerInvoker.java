@@ -26,6 +26,7 @@ import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Handlers;
+import dev.casty.spi.LimitSettings;
 import dev.casty.spi.Outcome;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
@@ -204,29 +205,24 @@ final class HandlerInvoker {
 
     // ---- deliveries, requests and the runtime's own envelopes
 
-    /** Handles a reliable delivery. One for a handler with a {@code @Limit} needs a permit, unless it can do no work. */
-    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
-        var limit = cell.type().limit(delivered.message());
-        if (limit == null) {
-            handleIfNew(cell, delivered);
-            return;
-        }
+    /** Handles a delivery for a handler with a {@code @Limit}. It needs a permit unless it can do no work. */
+    static void handleLimited(Cell cell, DeliveredMessage delivered, LimitSettings limit) {
         var limits = cell.environment().limits();
         var durable = cell.hasDurableState() ? cell.durable().input() : null;
         if (delivered.isDone()) {
             limits.withdraw(limit, delivered);
         } else if (!delivered.mayReachHandler() || (durable != null && durable.isObsolete(delivered.message()))) {
             limits.withdraw(limit, delivered);
-            handleIfNew(cell, delivered);
+            handleDelivery(cell, delivered);
         } else if (durable != null && delivered.tag() == null && durable.receive(delivered) == null) {
             limits.withdraw(limit, delivered); // a duplicate or out of order, and answered as such
         } else {
-            limits.run(limit, delivered, () -> handleIfNew(cell, delivered));
+            limits.run(limit, delivered, () -> handleDelivery(cell, delivered));
         }
     }
 
-    /** Skips a delivery that is a duplicate or out of order. */
-    private static void handleIfNew(Cell cell, DeliveredMessage delivered) {
+    /** Handles a reliable delivery, unless it is a duplicate or out of order. */
+    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
         if (cell.hasDurableState()) {
             handleInput(cell, cell.durable().input().receive(delivered));
