@@ -76,7 +76,9 @@ public record AskNotes(StateParts parts, String scope) {
         /** The same for the only call of its step. */
         ONLY_CALL_IN_DOUBT(false),
         /** A call with an unknown result, which may have changed any actor. */
-        CALL_IN_DOUBT(true);
+        CALL_IN_DOUBT(true),
+        /** Says of the requests to an actor with a service that its handler has answered one. */
+        ANSWERED(false);
 
         private final boolean mayHaveChanged;
 

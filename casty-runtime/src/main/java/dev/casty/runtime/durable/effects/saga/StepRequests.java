@@ -90,15 +90,26 @@ final class StepRequests {
                             Policy.of(activation.type()).waitsInDoubt() ? delivered.stream() : Stream.empty())
                     .map(GeneratedRef::path)
                     .distinct()
-                    .forEach(this::rolledBack);
+                    .forEach(each -> noteOnce(each, Kind.ROLLED_BACK));
+            asked.values().stream()
+                    .filter(this::mayHaveUsedService)
+                    .map(RetryingRequest::path)
+                    .sorted()
+                    .forEach(each -> noteOnce(each, Kind.ANSWERED));
         } else if (!called.isEmpty()) {
             delivered.forEach(each -> notes.add(new Note(each.path(), "", activation.wallMillis(), Kind.DELIVERED)));
         }
     }
 
-    private void rolledBack(String receiver) {
-        if (!has(receiver, Kind.ROLLED_BACK)) {
-            notes.setDespiteFailure(notes.all().size(), Note.ofCall(receiver, Kind.ROLLED_BACK), AskNotes.WITH_SCOPE);
+    private boolean mayHaveUsedService(RetryingRequest request) {
+        return Policy.of(activation.type()).waitsInDoubt()
+                && request.outcome().get() == RequestOutcome.DONE
+                && Services.areProvidedTo(request.receiver());
+    }
+
+    private void noteOnce(String receiver, Kind kind) {
+        if (!has(receiver, kind)) {
+            notes.setDespiteFailure(notes.all().size(), Note.ofCall(receiver, kind), AskNotes.WITH_SCOPE);
         }
     }
 
@@ -159,6 +170,7 @@ final class StepRequests {
     Verdict verdictOn(ActorEndpoint receiver, boolean hasServices) {
         boolean isCommitted = has(receiver.path(), Kind.DELIVERED);
         return Verdict.ofParts(notesOf(receiver.path())
+                .filter(each -> each.kind() != Kind.ANSWERED)
                 .filter(each -> !isCommitted || each.kind() != Kind.ROLLED_BACK)
                 .map(each -> Verdict.of(evidenceOf(each, receiver, hasServices)))
                 .toList());
@@ -171,9 +183,13 @@ final class StepRequests {
                     case HANDLED -> Evidence.HANDLED;
                     case MISSING -> Evidence.MISSING;
                     // A handler that has changed no field may have used a service too.
-                    case REJECTED -> Evidence.rejected(true, hasServices || note.kind() == Kind.FAILED_OUTSIDE);
+                    case REJECTED ->
+                        Evidence.rejected(
+                                note.kind() != Kind.ASKED || has(receiver.path(), Kind.ANSWERED),
+                                hasServices || note.kind() == Kind.FAILED_OUTSIDE);
                 };
-            case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE -> Evidence.rejected(false, hasServices);
+            case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE, ANSWERED ->
+                Evidence.rejected(false, hasServices);
             case DELIVERED -> Evidence.HANDLED;
             case EXTERNAL_CALL_IN_DOUBT, ONLY_CALL_IN_DOUBT, CALL_IN_DOUBT -> Evidence.MISSING;
         };

@@ -163,17 +163,24 @@ final class StrictUndoGuard implements UndoGuard {
         if (requests.has(Kind.CALL_IN_DOUBT)) {
             return Verdict.of(Evidence.MISSING); // its receiver may have changed any actor
         }
-        // The undo may be asking an actor with a service to reverse the step's own request to that service.
+        // The undo may be asking an actor with a service to reverse the step's own request to that service. A step that
+        // has
+        // asked other actors has more likely failed before it got to this one, so that message is withheld with a
+        // report.
         return requests.concerns(receiver.path())
                 ? requests.verdictOn(receiver, hasServices)
-                : Verdict.of(Evidence.rejected(hasExternalWork(), hasServices));
+                : Verdict.of(Evidence.rejected(hasExternalWork(), hasServices && !hasAskedActors()));
     }
 
-    /** An actor that the step never addressed may still pass the message on to a service, so an operator has to look at it. */
+    /**
+     * An operator has to look at a message that its receiver may pass on to a service. That holds if the step has never addressed
+     * the receiver, or has got no answer from it.
+     */
     private void withhold(GeneratedRef to, Object message) {
         var deadLetter = session.deadLetters.keepUnsent(to, message);
         hasWithheld = true;
-        if (hasExternalWork() && !requests.concerns(to.path())) {
+        boolean isUnanswered = requests.has(to.path(), Kind.ASKED) && Services.areProvidedTo(to.actorType());
+        if (isUnanswered || (hasExternalWork() && !requests.concerns(to.path()))) {
             reports.add(deadLetter);
         }
     }
@@ -190,6 +197,10 @@ final class StrictUndoGuard implements UndoGuard {
                                 + ", which that step may have changed");
             }
         }
+    }
+
+    private boolean hasAskedActors() {
+        return !requests.isEmpty() && !requests.has(Kind.ONLY_CALL_IN_DOUBT) && effect == Effect.UNCERTAIN;
     }
 
     private boolean hasExternalWork() {
