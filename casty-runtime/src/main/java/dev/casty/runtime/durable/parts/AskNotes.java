@@ -39,6 +39,11 @@ public record AskNotes(StateParts parts, String scope) {
         /** Takes the place of the id if there is none to look up. */
         public static final String NO_ID = " ";
 
+        /** It has an id, because Preview 6 takes a note without one for a call in doubt. */
+        public static Note ofAnswer(String receiver) {
+            return new Note(receiver, "(answered)", 0, Kind.ANSWERED);
+        }
+
         public static Note ofCall(String receiver, Kind kind) {
             return new Note(receiver, kind == Kind.CALL_IN_DOUBT ? NO_ID : "", 0, kind);
         }
@@ -159,7 +164,7 @@ public record AskNotes(StateParts parts, String scope) {
     public void renewRefusedRequest(String retry) {
         var notes = all();
         var last = notes.stream()
-                .filter(each -> !each.id.isEmpty())
+                .filter(each -> !each.id.isEmpty() && each.kind != Kind.ANSWERED)
                 .reduce((first, second) -> second)
                 .orElse(null);
         if (last != null

@@ -90,12 +90,12 @@ final class StepRequests {
                             Policy.of(activation.type()).waitsInDoubt() ? delivered.stream() : Stream.empty())
                     .map(GeneratedRef::path)
                     .distinct()
-                    .forEach(each -> noteOnce(each, Kind.ROLLED_BACK));
+                    .forEach(each -> noteOnce(Note.ofCall(each, Kind.ROLLED_BACK)));
             asked.values().stream()
                     .filter(this::mayHaveUsedService)
                     .map(RetryingRequest::path)
                     .sorted()
-                    .forEach(each -> noteOnce(each, Kind.ANSWERED));
+                    .forEach(each -> noteOnce(Note.ofAnswer(each)));
         } else if (!called.isEmpty()) {
             delivered.forEach(each -> notes.add(new Note(each.path(), "", activation.wallMillis(), Kind.DELIVERED)));
         }
@@ -107,9 +107,9 @@ final class StepRequests {
                 && Services.areProvidedTo(request.receiver());
     }
 
-    private void noteOnce(String receiver, Kind kind) {
-        if (!has(receiver, kind)) {
-            notes.setDespiteFailure(notes.all().size(), Note.ofCall(receiver, kind), AskNotes.WITH_SCOPE);
+    private void noteOnce(Note note) {
+        if (!has(note.receiver(), note.kind())) {
+            notes.setDespiteFailure(notes.all().size(), note, AskNotes.WITH_SCOPE);
         }
     }
 
