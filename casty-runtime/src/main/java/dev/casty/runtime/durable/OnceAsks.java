@@ -39,7 +39,7 @@ public final class OnceAsks {
     /** This attempt's latest request for each note, by its position. */
     private final Map<Integer, Request> made = new HashMap<>();
 
-    /** What was known about each of those notes before that request. */
+    /** The kind of each of those notes before that request. */
     private final Map<Integer, Kind> before = new HashMap<>();
 
     /**

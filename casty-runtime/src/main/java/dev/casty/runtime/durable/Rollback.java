@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * What the rollback of a {@link Turn} does to the instance, and which of its actions in memory it undoes. Its changes and its
+ * The effect of a {@link Turn}'s rollback on the instance and on its actions in memory. Its changes and its
  * outgoing effects are always discarded.
  */
 public record Rollback(Instance instance, Actions undone) {

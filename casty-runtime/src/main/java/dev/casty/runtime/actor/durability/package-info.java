@@ -1,4 +1,4 @@
-/** What a cell asks of the durable half of its actor. Start with {@link dev.casty.runtime.actor.durability.Durability}. */
+/** The interfaces between a cell and the durable half of its actor. Start with {@link dev.casty.runtime.actor.durability.Durability}. */
 @NullMarked
 package dev.casty.runtime.actor.durability;
 

@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.turn;
 
-/** What the caller of a {@code once} request knows about it. */
+/** The outcome of a {@code once} request, as far as its caller knows. */
 public enum RequestOutcome {
     /** It is in flight, may have been handled although its caller got a failure, or has led to a request that was. */
     UNKNOWN,

@@ -49,7 +49,7 @@ public final class Reactivation {
     }
 
     /**
-     * What the journal has for the actor.
+     * The facts about the stored state of the actor.
      *
      * @param isBlank whether the actor has written nothing. The cluster's record of its spec may be stored nonetheless
      * @param hasEnded whether it is a tombstone without messages for another incarnation

@@ -57,7 +57,7 @@ public record AskNotes(StateParts parts, String scope) {
         }
     }
 
-    /** What is known about a message. The ordinals are stored. */
+    /** The known outcome of a message. The ordinals are stored. */
     public enum Kind {
         /** A request that may have been handled. */
         ASKED(true),
