@@ -1,4 +1,4 @@
-/** What a turn commits and what its rollback undoes, with version 3 of the defaults. */
+/** The commit and the rollback of a turn, with version 3 of the defaults. */
 @NullMarked
 package dev.casty.tests.turns;
 

@@ -47,7 +47,7 @@ public record SagaNotes(StateParts parts) {
 
     private static final long LATE_MESSAGE_MILLIS = TimeUnit.DAYS.toMillis(30);
 
-    /** What the attempts of a call have revealed. */
+    /** A fact that an attempt of a call has revealed. */
     public enum CallFact {
         /** An attempt has failed or was cut off, and the receiver is not durable. */
         EXTERNAL_ATTEMPT_UNFINISHED(":doubted:"),
