@@ -19,7 +19,7 @@ class SagaContractTest {
     private static final String V3 = "-Acasty.defaults=3";
 
     private static final Pattern PROPERTY = Pattern.compile(
-            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|withAbstractService|receivers|withTransaction|pointOfNoReturn|transactional)");
+            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|with\\w*Service|withUndeclaredRequest|receivers|withTransaction|pointOfNoReturn|transactional)");
 
     private static final String SALE = """
         @Saga(refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
@@ -35,9 +35,10 @@ class SagaContractTest {
             @On void pay(Pay pay) {}
         }
         class Bank { static long pay() { return 1; } }
-        record Client(String url) { void pay() {} }
+        record Client(String url) { void pay() {} long rate() { return 1; } }
         record Route(List<TillRef> tills) {}
         interface Ledger { void debit(); }
+        interface Books { void debit(); record OfActors(dev.casty.ActorSystem system) implements Books { public void debit() {} } }
         record Facade(Ledger ledger) {}
         class Base<T> { T value; }
         class Gateway extends Base<dev.casty.ActorSystem> {}
@@ -85,12 +86,14 @@ class SagaContractTest {
         @Step(trustRefusal = true) void a(dev.casty.saga.StepId id) {}    | EXTERNAL pointOfNoReturn
         @Step(optional = true) void a(SaleContext ctx) {}                 | BOTH
         Route route; @Step void a() {}                                    | BOTH pointOfNoReturn
-        @Step void a(@Provided Gateway gateway) {}                        | BOTH requests pointOfNoReturn
-        @Step void a(@Provided Client client) {}                          | EXTERNAL requests pointOfNoReturn
+        @Step void a(@Provided Gateway gateway) {}                        | BOTH pointOfNoReturn
+        @Step void a(@Provided Client client) {}                          | EXTERNAL pointOfNoReturn
         @Step void a(@Provided dev.casty.ActorSystem system) {}           | BOTH pointOfNoReturn
-        @Step(undo = "nothing") void a(@Provided Client client) {}        | BOTH EXTERNAL requests
-        @Step(undo = "nothing") void a(@Provided Ledger ledger) {}        | BOTH EXTERNAL requests withAbstractService
-        @Step(undo = "nothing") void a(@Provided Facade facade) {}        | BOTH EXTERNAL requests withAbstractService
+        @Step(undo = "nothing") void a(@Provided Client client) {}        | BOTH EXTERNAL withService
+        @Step(undo = "nothing") void a(@Provided Ledger ledger) {}        | BOTH EXTERNAL withService withAbstractService
+        @Step(undo = "nothing") void a(@Provided Facade facade) {}        | BOTH EXTERNAL withService withAbstractService
+        @Step(undo = "nothing") void a(@Provided Books books) {}          | BOTH BOTH withService withAbstractService
+        @Step void a(@Provided Client client) { client.pay(); }           | EXTERNAL withUndeclaredRequest pointOfNoReturn
         @Step(pointOfNoReturn = true) void a(@Provided Client client) {}  | EXTERNAL requests pointOfNoReturn
         @Step(pointOfNoReturn = true) void a(@Provided Till.Pay fee) {}   | EXTERNAL pointOfNoReturn
         """)
@@ -137,7 +140,8 @@ class SagaContractTest {
         a once ask and a further request | (SaleContext ctx, StepId id) { ONCE ONCE }
         a once ask and a further request | (SaleContext ctx, StepId id) { ONCE CALL }
         ''                               | (SaleContext ctx, StepId id) { ONCE }
-        sends a message to a durable     | (@Provided Ledger ledger) { ledger.debit(); }
+        sends a message to a durable     | (@Provided Books books) { books.debit(); }
+        ''                               | (@Provided Ledger ledger) { ledger.debit(); }
         ''                               | (@Provided Client client) { client.pay(); }
         ''                               | (SaleContext ctx) { CALL }
         """)
@@ -152,6 +156,31 @@ class SagaContractTest {
                 .filteredOn(each -> each.contains("[CASTY-0775]"))
                 .hasSize(warning.isEmpty() ? 0 : 1)
                 .allMatch(each -> each.contains(warning));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | client.pay();              | @Provided Client client | client.pay();
+        true  | long id = client.rate();   | @Provided Client client | client.pay();
+        false | long rate = client.rate(); | @Provided Client client | long rate = client.rate();
+        false | client.pay();              | SaleContext ctx         | ctx.call(TillRef.of(ctx, 1), new Till.Pay(-1));
+        """)
+    void aRequestBesideCallsIsReportedIfItsUndoMethodSeemsToReverseIt(
+            boolean isReported, String use, String parameter, String undo) {
+        var members = """
+            @Step(undo = "refund") void a(SaleContext ctx, @Provided Client client) {
+                %s
+                ctx.call(TillRef.of(ctx, 1), new Till.Pay(1));
+            }
+            void refund(%s) { %s }
+            """.formatted(use, parameter, undo);
+
+        var remarks = new SchemaModule(temp).remarks(SALE.formatted(members), V3, UPDATE);
+
+        assertThat(String.join("", remarks).contains("makes a request to a service without a StepId"))
+                .isEqualTo(isReported);
+        assertThat(properties("@SuppressWarnings(\"CASTY-0775\") " + members).contains("withUndeclaredRequest"))
+                .isEqualTo(isReported);
     }
 
     @Test

@@ -24,6 +24,8 @@ public final class SagaStep {
     private boolean trustsRefusal;
     private boolean isRetired;
     private boolean hasRequest;
+    private boolean hasUndeclaredRequest;
+    private boolean hasService;
     private boolean hasAbstractService;
     private boolean isTransactional;
     private boolean runsTransaction;
@@ -165,10 +167,34 @@ public final class SagaStep {
         return hasRequest;
     }
 
+    /** Marks a step whose source suggests a request that its signature doesn't declare. That only leads to a report. */
+    public SagaStep withUndeclaredRequest() {
+        hasUndeclaredRequest = true;
+        return this;
+    }
+
+    public boolean hasUndeclaredRequest() {
+        return hasUndeclaredRequest;
+    }
+
+    /** Marks a step with a service among its parameters, which may be only a lookup. */
+    public SagaStep withService() {
+        hasService = true;
+        return this;
+    }
+
+    public boolean hasService() {
+        return hasService;
+    }
+
     /** Marks a step with a service whose type doesn't show whether it uses actors. */
     public SagaStep withAbstractService() {
         hasAbstractService = true;
         return this;
+    }
+
+    public boolean hasAbstractService() {
+        return hasAbstractService;
     }
 
     /** Sets the classes of all refs to which the step sends calls or deliveries. */
@@ -183,8 +209,7 @@ public final class SagaStep {
 
     /** Returns whether the step may send messages to a ref of this class. */
     public boolean maySendTo(Class<?> ref) {
-        return (reach == Reach.ACTORS || reach == Reach.BOTH || hasAbstractService)
-                && (receivers == null || receivers.contains(ref));
+        return (reach == Reach.ACTORS || reach == Reach.BOTH) && (receivers == null || receivers.contains(ref));
     }
 
     public String name() {

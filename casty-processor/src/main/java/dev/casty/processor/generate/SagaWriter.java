@@ -368,7 +368,11 @@ public final class SagaWriter {
             addInferredEffects(step, all);
         } else {
             all.add(contract.requests() ? ".requests()" : "")
-                    .add(contract.hasAbstractService() && step.undo() != null ? ".withAbstractService()" : "");
+                    .add(step.hasUndeclaredRequest() ? ".withUndeclaredRequest()" : "");
+            if (step.undo() != null) {
+                all.add(contract.takesService() ? ".withService()" : "")
+                        .add(contract.hasAbstractService() ? ".withAbstractService()" : "");
+            }
         }
         return all.add(step.isOptional() ? ".optional()" : "")
                 .add(step.isAlwaysFinal() ? ".pointOfNoReturn()" : "")

@@ -3,6 +3,7 @@ package dev.casty.processor.model;
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
+import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
@@ -126,9 +127,10 @@ public record SagaModel(
      * The properties of a step that follow from declarations alone.
      *
      * @param requests whether its external work outlasts the refusal of its calls
+     * @param takesService whether one of its parameters is a service, which may be only a lookup
      * @param hasAbstractService whether it has a service whose type doesn't show whether that uses actors
      */
-    public record Contract(Reach reach, boolean requests, boolean hasAbstractService) {}
+    public record Contract(Reach reach, boolean requests, boolean takesService, boolean hasAbstractService) {}
 
     /**
      * A step with its stable name.
@@ -176,6 +178,24 @@ public record SagaModel(
         /** Returns whether it is a point of no return, regardless of its body and of the steps that ran before it. */
         public boolean isAlwaysFinal() {
             return isPointOfNoReturn || (contract != null && lacksUndo() && !isOptional);
+        }
+
+        /** Returns whether it seems to make a request to a service that it doesn't declare, and that a refusal of its calls would leave. */
+        public boolean hasUndeclaredRequest() {
+            if (contract == null
+                    || contract.requests()
+                    || trustsRefusal
+                    || !(contract.takesService() || effects.has(Trait.USES_SERVICE))) {
+                return false;
+            } else if (undo == null) {
+                return !isOptional && effects.has(Trait.DISCARDS_SERVICE_RESULT);
+            }
+            boolean undoesMoreThanCalls = undoEffects.has(Trait.USES_SERVICE)
+                    || undoEffects.has(Trait.DISCARDS_SERVICE_RESULT)
+                    || undoEffects.has(Trait.ASKS)
+                    || !effects.receivers().containsAll(undoEffects.receivers());
+            return undoesMoreThanCalls
+                    && (effects.has(Trait.DISCARDS_SERVICE_RESULT) || undoEffects.has(Trait.DISCARDS_SERVICE_RESULT));
         }
 
         public boolean sharesConditionWith(Step other) {

@@ -229,12 +229,12 @@ public final class SagaReader {
     private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {
         var declarations = new DeclaredEffectsReader(compilation, saga);
         boolean requests = effects.takesId(step)
-                || declarations.takesService(step, Annotations.isSet(annotation, "pointOfNoReturn"));
-        var reach = declarations.reach(step);
+                || (Annotations.isSet(annotation, "pointOfNoReturn") && declarations.takesService(step));
         return new SagaModel.Contract(
-                reach,
+                declarations.reach(step),
                 requests && !Annotations.isSet(annotation, "trustRefusal"),
-                reach == SagaModel.Reach.EXTERNAL && declarations.hasAbstractService(step));
+                declarations.takesService(step),
+                declarations.hasAbstractService(step));
     }
 
     private StepEffects effects(ExecutableElement method, String undo) {

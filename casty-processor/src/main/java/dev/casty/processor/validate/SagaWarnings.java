@@ -36,9 +36,7 @@ public final class SagaWarnings {
         this.step = step;
         effects = step.effects();
         hasContract = step.contract() != null;
-        declaresRequest = step.contract() != null
-                && step.contract().requests()
-                && (effects.has(Trait.TAKES_ID) || step.isPointOfNoReturn());
+        declaresRequest = step.contract() != null && step.contract().requests();
     }
 
     /** Returns at most one warning for each step. */
@@ -105,11 +103,7 @@ public final class SagaWarnings {
                 && !(hasContract && step.trustsRefusal())) {
             return warn(
                     "uses a service and calls actors, but is not declared as the point of no return",
-                    step.contract() != null && step.contract().requests()
-                            ? "if its calls are refused, the saga waits for an operator, because the service may have"
-                                    + " done its work"
-                            : "if its calls are refused, the saga is undone, although the service may have done its"
-                                    + " work",
+                    "if its calls are refused, the saga is undone, although the service may have done its work",
                     "if it can't be undone, " + DECLARE + ", so that a refused call waits for an operator;",
                     "otherwise use the service in a step of its own, with an undo method that may be empty");
         } else if (isFinal(step)) {
@@ -207,7 +201,7 @@ public final class SagaWarnings {
                 && !effects.has(Trait.MESSAGES_ACTORS)
                 && !effects.has(Trait.ASKS)
                 && reversal.has(Trait.MESSAGES_DURABLE_ACTOR)
-                && (contract.reach() == SagaModel.Reach.BOTH || contract.hasAbstractService())) {
+                && contract.reach() == SagaModel.Reach.BOTH) {
             return warn(
                     "uses a service, and " + undo + " sends a message to a durable actor",
                     "if the step fails, the saga can't tell whether that message reverses anything, and leaves it to"
@@ -215,15 +209,12 @@ public final class SagaWarnings {
                     "let " + undo
                             + " use only the service, and send the message from the undo method of a step of its own;",
                     "or replace the service with ctx.call to that actor");
-        } else if (effects.has(Trait.USES_SERVICE, Trait.CALLS)
-                && !contract.requests()
-                && !step.trustsRefusal()
-                && reversal.has(Trait.USES_SERVICE)) {
+        } else if (effects.has(Trait.CALLS) && step.hasUndeclaredRequest()) {
             return warn(
-                    "calls actors, and uses a service that none of its parameters declares",
-                    "if its calls are refused, " + undo + " doesn't run, although the service may have done its work",
-                    "use the service in a step of its own;",
-                    "or give the step a StepId parameter");
+                    "calls actors, and makes a request to a service without a StepId",
+                    "if its calls are refused, " + undo + " doesn't run, and the saga leaves a report for an operator",
+                    "use the service in a step of its own, or give the step a StepId parameter;",
+                    "if the request needs no undo, declare trustRefusal = true");
         }
         return Optional.empty();
     }

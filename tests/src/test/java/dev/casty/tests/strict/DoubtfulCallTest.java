@@ -1,5 +1,6 @@
 package dev.casty.tests.strict;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,6 +53,11 @@ class DoubtfulCallTest {
         on.script().lastUndo = ctx -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Refund());
     }
 
+    private static void assertIsReported(Deployment on) {
+        on.advance(ofMinutes(6));
+        assertThat(on.health()).contains("to check their dead letters");
+    }
+
     private static void assertUndoneWithoutDoubt(Deployment on, SagaStatus status) {
         assertThat(status.phase()).isEqualTo(Phase.UNDONE);
         assertThat(on.gainOf("ada")).isZero();
@@ -101,17 +107,28 @@ class DoubtfulCallTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aFailedAttemptOfAReceiverWithAServiceIsUnknown(boolean refuses) {
+    void aFailedAttemptOfAReceiverWithAServiceIsReported(boolean refuses) {
         Deployment.everywhere(on -> {
             callPayment(on);
             on.script().areResponsesLost = true;
             start(on);
             on.script().isCardDeclined = refuses;
 
-            assertThat(settle(on).reason())
-                    .startsWith(SagaStatus.NEEDS_OPERATOR)
-                    .contains("payment-bob");
-            assertThat(sale(on).ask(Resolve.skip("finish")).needsOperator()).isFalse();
+            assertThat(settle(on).phase()).as("the service may be a lookup").isEqualTo(Phase.UNDONE);
+            on.crash().run();
+            assertIsReported(on);
+        });
+    }
+
+    @Test
+    void aStepWithAnIdRefundsSuchAnAttempt() {
+        Deployment.everywhere(on -> {
+            on.script().areResponsesLost = true;
+            on.script().step = (ctx, id) -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Charge());
+            on.script().undo = (ctx, id) -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Refund());
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.script().charges).isEmpty();
         });
     }
 
@@ -128,7 +145,8 @@ class DoubtfulCallTest {
     @Test
     void anUndoThatOnlyUsesTheOutsideWorldRunsInDoubt() {
         Deployment.everywhere(on -> {
-            callPayment(on);
+            on.script().last = ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Run());
+            on.script().errand = ctx -> on.script().charge("bob");
             on.script().areResponsesLost = true;
             on.script().lastUndo = ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Reverse());
             on.script().reversal = ctx -> on.script().charges.clear();
@@ -163,30 +181,27 @@ class DoubtfulCallTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aGatewayChangesNoActorOnAGuess(boolean calls) {
+    void aGatewayThatChangesAnActorOnAGuessIsReported(boolean calls) {
         Deployment.everywhere(on -> {
             on.script().isMailDown = true;
             on.script().errand = ctx -> on.script().mail();
-            on.script().reversal = ctx -> Script.ignoringFailure(() -> change(ctx, "ada", 100));
+            on.script().reversal = ctx -> change(ctx, "ada", 100);
             on.script().last = ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Run());
             on.script().lastUndo = calls
                     ? ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Reverse())
                     : ctx -> ctx.deliverTo(ClerkRef.of(ctx, "cy")).send(new Clerk.Reverse());
 
-            assertThat(run(on).needsOperator()).isEqualTo(calls);
-            assertThat(on.gainOf("ada")).isZero();
-            assertThat(on.health()).contains("sale-1");
-            if (calls) {
-                sale(on).ask(Resolve.retry("finish"));
-                assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
-                assertThat(on.gainOf("ada")).as("the operator has decided").isEqualTo(100);
-            }
+            assertThat(run(on).phase())
+                    .as("its request may be a harmless cancellation")
+                    .isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isEqualTo(100);
+            assertThat(on.hazards()).contains("account-ada to undo a step of", "sale-1");
         });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anUndoThatBypassesAGatewayInDoubtIsWithheld(boolean usesGateway) {
+    void anUndoThatBypassesAGatewayInDoubtIsReported(boolean usesGateway) {
         Deployment.alone(on -> {
             on.script().isMailDown = true;
             on.script().errand = ctx -> on.script().mail();
@@ -199,7 +214,7 @@ class DoubtfulCallTest {
             };
 
             assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
-            assertThat(on.gainOf("ada")).isEqualTo(usesGateway ? 1 : 0);
+            assertThat(on.gainOf("ada")).isEqualTo(1);
             assertThat(on.health().contains("sale-1")).isEqualTo(!usesGateway);
         });
     }
@@ -207,27 +222,78 @@ class DoubtfulCallTest {
     enum Charge {
         FAILED_ASK,
         ASK_WITHOUT_CHANGE,
-        OWN_REQUEST
+        OWN_REQUEST,
+        OWN_REQUEST_AFTER_AN_ASK
+    }
+
+    /** Makes the first step charge the card, and then time out. */
+    private static void chargeInDoubt(Deployment on, Charge how) {
+        on.script().isMailDown = true;
+        on.script().areResponsesLost = how == Charge.FAILED_ASK;
+        on.script().step = (ctx, id) -> {
+            switch (how) {
+                case FAILED_ASK, ASK_WITHOUT_CHANGE ->
+                    PaymentRef.of(ctx, "bob").once(id).ask(new Payment.Charge());
+                case OWN_REQUEST -> on.script().charge("bob");
+                case OWN_REQUEST_AFTER_AN_ASK -> {
+                    Script.ignoringFailure(
+                            () -> AccountRef.of(ctx, "closed").once(id).ask(new Change(1)));
+                    on.script().charge("bob");
+                }
+            }
+            on.script().mail();
+        };
     }
 
     @ParameterizedTest
     @EnumSource
-    void aRefundThroughAnActorWithAServiceIsNotWithheldSilently(Charge how) {
+    void aRefundThatOnlyUsesTheServiceOfAnActorIsMade(Charge how) {
         Deployment.everywhere(on -> {
-            on.script().isMailDown = true;
-            on.script().areResponsesLost = how == Charge.FAILED_ASK;
-            on.script().step = (ctx, id) -> {
-                if (how == Charge.OWN_REQUEST) {
-                    on.script().charge("bob");
-                } else {
-                    PaymentRef.of(ctx, "bob").once(id).ask(new Payment.Charge());
-                }
-                on.script().mail();
-            };
+            chargeInDoubt(on, how);
             on.script().undo =
                     (ctx, id) -> ctx.deliverTo(PaymentRef.of(ctx, "bob")).send(new Payment.Refund());
 
-            assertThat(run(on).needsOperator()).isTrue();
+            assertUndoneWithoutDoubt(on, run(on));
+            assertThat(on.script().charges).isEmpty();
+        });
+    }
+
+    enum Guess {
+        OWN_FIELD,
+        SEND,
+        ONCE_ASK,
+        CAUGHT_ONCE_ASK
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRefundThatWouldChangeAnActorOnAGuessBecomesAReport(Guess guess) {
+        Deployment.everywhere(on -> {
+            chargeInDoubt(on, Charge.FAILED_ASK);
+            on.script().afterRefund = ctx -> {
+                var account = AccountRef.of(ctx, "ada");
+                switch (guess) {
+                    case OWN_FIELD -> {}
+                    case SEND -> account.send(new Change(100));
+                    case ONCE_ASK -> account.once("refund").ask(new Change(100));
+                    case CAUGHT_ONCE_ASK ->
+                        Script.ignoringFailure(() -> account.once("refund").ask(new Change(100)));
+                }
+            };
+            on.script().undo = (ctx, id) -> {
+                var payment = PaymentRef.of(ctx, "bob").once(id);
+                if (guess == Guess.OWN_FIELD) {
+                    payment.ask(new Payment.Voucher());
+                } else {
+                    payment.ask(new Payment.Refund());
+                }
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isZero();
+            assertThat(PaymentRef.of(on.system(), "bob").ask(new Payment.GetVouchers()))
+                    .isZero();
+            assertIsReported(on);
         });
     }
 

@@ -195,19 +195,26 @@ class ObservedSagaTest {
     }
 
     @Test
-    void aSagaWithAnOpenReportOutlivesItsRetention() {
+    void aReportOutlivesItsSagaAndLeavesTheKeyFree() {
         Deployment.alone(on -> {
             on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
             on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
             run(on);
 
             on.advance(ofHours(25));
+            on.crash().run();
+            on.advance(ofMinutes(6));
+            assertThat(on.health()).contains("sale-1");
+            assertThatThrownBy(() -> sale(on).ask(new GetStatus())).hasMessageContaining("has been deleted");
+
+            on.script().last = ctx -> {};
+            assertThat(run(on).phase()).isEqualTo(Phase.COMPLETED);
+            on.advance(ofHours(25));
             assertThat(on.health()).contains("sale-1");
 
-            on.repair(Status.DEAD_LETTER, RepairAction.RESEND);
-            on.advance(ofMinutes(11));
+            assertThat(on.repair(Status.DEAD_LETTER, RepairAction.DROP)).isOne();
+            on.advance(ofMinutes(6));
             assertThat(on.health()).isEmpty();
-            assertThatThrownBy(() -> sale(on).ask(new GetStatus())).hasMessageContaining("has been deleted");
         });
     }
 
@@ -307,7 +314,7 @@ class ObservedSagaTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anUndoThatMayAlsoReverseADiscardedCallWaitsForAnOperator(boolean sends) {
+    void anUndoThatMayAlsoReverseADiscardedCallIsNotSilent(boolean sends) {
         Deployment.alone(on -> {
             on.script().isMailDown = true;
             on.script().step = (ctx, id) -> {
@@ -319,8 +326,11 @@ class ObservedSagaTest {
                     ? (ctx, id) -> AccountRef.of(ctx, "ada").send(new Change(51))
                     : (ctx, id) -> change(ctx, "ada", id, 51);
 
-            assertThat(run(on).needsOperator()).isTrue();
-            assertThat(on.gainOf("ada")).isEqualTo(-1);
+            assertThat(run(on).needsOperator())
+                    .as("a plain send can't be matched at all")
+                    .isEqualTo(sends);
+            assertThat(on.gainOf("ada")).isEqualTo(sends ? -1 : 50);
+            assertThat(on.health()).contains("sale-1");
         });
     }
 }

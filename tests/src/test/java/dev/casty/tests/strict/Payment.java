@@ -6,7 +6,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 
-/** A durable actor with a service. It changes none of its fields. */
+/** A durable actor with a service. Only a voucher changes one of its fields. */
 @Actor(refusals = IllegalArgumentException.class)
 @Durable
 @Keyed("payment")
@@ -15,8 +15,13 @@ final class Payment {
 
     record Refund() {}
 
+    record Voucher() {}
+
+    record GetVouchers() {}
+
     private final String customer;
     private final Script cards;
+    int vouchers;
 
     Payment(String customer, @Provided Script cards) {
         this.customer = customer;
@@ -29,7 +34,18 @@ final class Payment {
     }
 
     @On
-    void refund(Refund order) {
+    void refund(Refund order, PaymentContext ctx) {
         cards.charges.remove(customer);
+        cards.afterRefund.accept(ctx);
+    }
+
+    @On
+    void voucher(Voucher order) {
+        vouchers++;
+    }
+
+    @On
+    int vouchers(GetVouchers query) {
+        return vouchers;
     }
 }

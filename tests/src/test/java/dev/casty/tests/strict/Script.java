@@ -17,6 +17,7 @@ final class Script {
 
     Consumer<PayrollContext> payroll = ctx -> {};
     Consumer<ClerkContext> reversal = ctx -> {};
+    Consumer<PaymentContext> afterRefund = ctx -> {};
     Consumer<SaleContext> lastUndo = ctx -> {};
     Consumer<EmployerContext> wage = ctx -> {};
     Consumer<ClerkContext> errand = ctx -> {};

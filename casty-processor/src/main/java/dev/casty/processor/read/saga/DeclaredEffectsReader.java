@@ -17,7 +17,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
@@ -33,11 +32,11 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
 
     /** Every step may have an external effect. It reaches actors too if a parameter or a field leads to them. */
     public Reach reach(ExecutableElement step) {
-
         var seen = new HashSet<TypeElement>();
         boolean reachesActors = leadsToActors(saga, seen)
                 || Stream.concat(step.getParameters().stream(), injected())
-                        .anyMatch(each -> leadsToActors(each.asType(), seen));
+                        .anyMatch(each -> leadsToActors(each.asType(), seen))
+                || abstractServices(step).flatMap(this::implementations).anyMatch(each -> leadsToActors(each, seen));
         return reachesActors ? Reach.BOTH : Reach.EXTERNAL;
     }
 
@@ -48,40 +47,51 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
 
     /** Returns whether a step has a service whose implementation, or that of one of its fields, is chosen at run time. */
     public boolean hasAbstractService(ExecutableElement step) {
+        return abstractServices(step).findAny().isPresent();
+    }
+
+    private Stream<TypeElement> abstractServices(ExecutableElement step) {
         var seen = new HashSet<TypeElement>();
         return Stream.concat(EffectsReader.provided(step).stream(), injected())
-                .anyMatch(each -> isAbstract(each.asType(), seen));
+                .flatMap(each -> abstractTypes(each.asType(), seen));
     }
 
-    private boolean isAbstract(TypeMirror type, Set<TypeElement> seen) {
+    private Stream<TypeElement> abstractTypes(TypeMirror type, Set<TypeElement> seen) {
         var element = compilation.classOf(type).filter(seen::add).orElse(null);
         if (element == null) {
-            return false;
-        } else if (Compilation.qualifiedName(element).startsWith("java.")) {
-            return Annotations.has(element, ClassName.get(FunctionalInterface.class))
-                    || (type instanceof DeclaredType generic
-                            && generic.getTypeArguments().stream().anyMatch(each -> isAbstract(each, seen)));
+            return Stream.empty();
+        } else if (isOfJdk(element) && !Annotations.has(element, ClassName.get(FunctionalInterface.class))) {
+            return ((DeclaredType) type).getTypeArguments().stream().flatMap(each -> abstractTypes(each, seen));
+        } else if (element.getModifiers().contains(Modifier.ABSTRACT)
+                || element.getKind().isInterface()) {
+            return Stream.of(element);
         }
-        return element.getModifiers().contains(Modifier.ABSTRACT)
-                || element.getKind().isInterface()
-                || ElementFilter.fieldsIn(element.getEnclosedElements()).stream()
-                        .anyMatch(each ->
-                                !each.getModifiers().contains(Modifier.STATIC) && isAbstract(each.asType(), seen));
+        return ElementFilter.fieldsIn(element.getEnclosedElements()).stream()
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+                .flatMap(each -> abstractTypes(each.asType(), seen));
     }
 
-    /**
-     * Returns whether a step has a {@code @Provided} parameter that is neither a clock nor a plain value.
-     *
-     * @param countsRefs whether a ref or the actor system is a service too
-     */
-    public boolean takesService(ExecutableElement step, boolean countsRefs) {
+    /** A compiler can't list all subtypes, so this looks beside the type. The runtime reports what any other may have done. */
+    private Stream<TypeElement> implementations(TypeElement service) {
+        return isOfJdk(service)
+                ? Stream.empty()
+                : classesIn(compilation.elements().getPackageOf(service))
+                        .filter(each -> TypeHierarchy.of(each).contains(ClassName.get(service)));
+    }
+
+    private static Stream<TypeElement> classesIn(Element scope) {
+        return ElementFilter.typesIn(scope.getEnclosedElements()).stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), classesIn(each)));
+    }
+
+    private static boolean isOfJdk(TypeElement type) {
+        return Compilation.qualifiedName(type).startsWith("java.");
+    }
+
+    /** Returns whether a step has a {@code @Provided} parameter that is neither a clock nor a plain value. */
+    public boolean takesService(ExecutableElement step) {
         return EffectsReader.provided(step).stream()
                 .map(Element::asType)
-                .filter(each -> countsRefs
-                        || !compilation
-                                .classOf(each)
-                                .map(DeclaredEffectsReader::isHandle)
-                                .orElse(each.getKind() == TypeKind.ERROR))
                 .anyMatch(each ->
                         !InertCode.isValue(each) || compilation.isClass(each, DeclaredEffectsReader::hasOperations));
     }
@@ -117,7 +127,7 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
     }
 
     private boolean leadsToActors(TypeElement type, Set<TypeElement> seen) {
-        if (!seen.add(type) || Compilation.qualifiedName(type).startsWith("java.")) {
+        if (!seen.add(type) || isOfJdk(type)) {
             return false;
         }
         var fields = ElementFilter.fieldsIn(type.getEnclosedElements());

@@ -45,6 +45,9 @@ final class MethodEffects {
     /** The names of the parameters and variables that hold a service. */
     private final Set<String> services = new HashSet<>();
 
+    /** The same for any {@code @Provided} parameter's type, because a record of plain values can be a client too. */
+    private final Set<String> dependencies = new HashSet<>();
+
     /** {@code injected} are the {@code @Provided} parameters of the constructor, and {@code provided} those of the step. */
     MethodEffects(
             SourceMember method, SagaSource source, List<VariableElement> injected, List<VariableElement> provided) {
@@ -57,12 +60,17 @@ final class MethodEffects {
         IntStream.range(0, code.size())
                 .filter(at -> code.isWord(at + 1) && scope.isContext(code.at(at)))
                 .forEach(at -> contexts.add(code.at(at + 1)));
-        provided.stream()
-                .filter(each -> !InertCode.isValue(each.asType()))
-                .map(each -> each.asType().toString().replaceFirst("<.*", "").replaceFirst(".*[. ]", ""))
-                .flatMapToInt(code::indexesOf)
-                .filter(at -> code.isWord(at + 1))
-                .forEach(at -> services.add(code.at(at + 1)));
+        for (var each : provided) {
+            var type = each.asType().toString().replaceFirst("<.*", "").replaceFirst(".*[. ]", "");
+            var names = code.indexesOf(type)
+                    .filter(at -> code.isWord(at + 1))
+                    .mapToObj(at -> code.at(at + 1))
+                    .toList();
+            dependencies.addAll(names);
+            if (!InertCode.isValue(each.asType())) {
+                services.addAll(names);
+            }
+        }
     }
 
     /** Returns whether it may make a call or a delivery, or emit an event, all of which are committed with the step. */
@@ -194,6 +202,19 @@ final class MethodEffects {
                 || field(at)
                         .filter(each -> isInjected(each) && !InertCode.isValue(each.asType()))
                         .isPresent();
+    }
+
+    /** Returns whether a call of a service is a statement of its own. */
+    boolean discardsServiceResult() {
+        return words().filter(at -> isService(at) || dependencies.contains(body.at(at)))
+                .anyMatch(at -> startsStatement(SagaSource.isOwnMember(body, at) ? at - 2 : at)
+                        && body.is(at + 1, ".")
+                        && body.is(at + 3, "(")
+                        && body.is(body.after(at + 3), ";"));
+    }
+
+    private boolean startsStatement(int at) {
+        return at == 0 || body.is(at - 1, ";", "{", "}", ")", "else");
     }
 
     Stream<VariableElement> injectedFields() {

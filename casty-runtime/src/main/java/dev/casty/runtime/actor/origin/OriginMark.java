@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Marks a message that stems from a {@link RepeatableTurn} which was not committed yet. Without an id, the message may only read.
  * With one, its receiver stores whether it has changed anything. A marked call or delivery undoes work that may not have
- * happened, so its handler must change no durable actor at all.
+ * happened, so any change to a durable actor is reported.
  *
  * @param isStrict whether a change is rejected, rather than only reported
  * @param hops the number of handlers that have passed the mark on

@@ -23,6 +23,15 @@ public final class RepeatableTurn {
         this.path = path;
     }
 
+    /** Returns the turn of a saga's undo method whose step may not have happened. */
+    public static RepeatableTurn ofUndo(String actorClass, String path) {
+        return new RepeatableTurn(actorClass, "", path);
+    }
+
+    public boolean isUndo() {
+        return message.isEmpty();
+    }
+
     public String actorClass() {
         return actorClass;
     }
@@ -87,6 +96,6 @@ public final class RepeatableTurn {
 
     @Override
     public String toString() {
-        return "the handler of " + message + " in " + path;
+        return isUndo() ? "an undo method of " + path : "the handler of " + message + " in " + path;
     }
 }

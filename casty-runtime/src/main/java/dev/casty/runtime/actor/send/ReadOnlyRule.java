@@ -112,31 +112,20 @@ public final class ReadOnlyRule {
     }
 
     private static Object mark(SendingActor sender, ActorEndpoint receiver, Object element, boolean isAwaited) {
+        if (receiver instanceof RetryingRequest) {
+            ReadOnlyUndo.beforeChange(sender, receiver.path());
+        }
         if (!sender.input().way().isRetried()) {
             return passOn(sender.environment(), sender.receivedMark(), receiver, element);
         }
         if (receiver instanceof RetryingRequest request) {
-            rejectIfGuess(sender, receiver.path());
+
             sender.beforeRequest(request, (Ask) element);
         } else if (element instanceof Ask && (!receiver.isDurable() || Services.areProvidedTo(receiver))) {
             sender.input().askedOutside();
         }
         var origin = new OriginMark(turnOf(sender), isAwaited && Policy.enforcesReadOnlyRule(sender.actorType()), 0);
         return passOn(sender.environment(), origin, receiver, element);
-    }
-
-    /** Fails a saga's undo before it changes an actor on a guess. A call is refused, which makes its saga wait for an operator. */
-    private static void rejectIfGuess(SendingActor sender, String changed) {
-        var mark = sender.input() instanceof DeliveredMessage delivered ? delivered.origin() : null;
-        if (mark != null && sender.input() instanceof DeliveredMessage undo) {
-            var rejection = OutcomeCodec.encodeViolation(sender.path() + " would change " + changed
-                    + " to undo a step of " + mark.turn().path() + " that may not have happened");
-            if (undo.tag() != null) {
-                undo.markRefused();
-            }
-            undo.fail(sender.failureFor(rejection));
-            throw rejection;
-        }
     }
 
     /** The mark of a {@code once} request stays with its caller, and only concerns the callbacks of its future. */
@@ -187,6 +176,17 @@ public final class ReadOnlyRule {
      * @return the exception with which the turn has to fail, or null
      */
     public static @Nullable AskException awaitReads(SendingActor actor, RepeatableTurn turn, boolean succeeds) {
+        var violation = awaitViolation(actor, turn, succeeds);
+        if (violation == null) {
+            return null;
+        }
+        var fix = OutcomeCodec.isChange(violation) ? fixFor(actor, turn) : "Check the receiver";
+        actor.environment().eventBus().hazards().report(turn.actorClass(), new Hazard(REJECTED, fix), () -> violation);
+        return OutcomeCodec.encodeViolation(violation + ". " + fix);
+    }
+
+    /** Like {@link #awaitReads}, but returns the turn's violation without reporting it. */
+    static @Nullable String awaitViolation(SendingActor actor, RepeatableTurn turn, boolean succeeds) {
         var system = actor.environment();
         do {
             var answers = new BlockingAsk(turn, actor, system, system.askTimeout());
@@ -198,13 +198,7 @@ public final class ReadOnlyRule {
                 turn.reject(AwaitedSend.unconfirmed(turn));
             }
         } while (succeeds && turn.violation() == null && !turn.tryToSucceed());
-        var violation = turn.violation();
-        if (violation == null) {
-            return null;
-        }
-        var fix = OutcomeCodec.isChange(violation) ? fixFor(actor, turn) : "Check the receiver";
-        system.eventBus().hazards().report(turn.actorClass(), new Hazard(REJECTED, fix), () -> violation);
-        return OutcomeCodec.encodeViolation(violation + ". " + fix);
+        return turn.violation();
     }
 
     private static String fixFor(SendingActor actor, RepeatableTurn turn) {
@@ -275,7 +269,7 @@ public final class ReadOnlyRule {
         if (!(Runner.currentTask() instanceof SendingActor actor)) {
             return;
         }
-        rejectIfGuess(actor, "actors in a transaction");
+        ReadOnlyUndo.beforeChange(actor, "actors in a transaction");
         var mark = restrictionOf(actor);
         if (mark != null && hasId) {
             reportRelayedRequest(actor.environment(), mark);

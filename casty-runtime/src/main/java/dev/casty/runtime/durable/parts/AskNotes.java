@@ -78,8 +78,8 @@ public record AskNotes(StateParts parts, String scope) {
         CALL_NOT_DONE(false),
         /** A call with an unknown result, whose receiver stands for the outside world. */
         EXTERNAL_CALL_IN_DOUBT(false),
-        /** The same for the only call of its step. */
-        ONLY_CALL_IN_DOUBT(false),
+        /** The same if it is the only call of its step, or has led to a {@code once} ask. No message to a durable actor can be matched with it. */
+        UNMATCHED_CALL(false),
         /** A call with an unknown result, which may have changed any actor. */
         CALL_IN_DOUBT(true),
         /** Says of the requests to an actor with a service that its handler has answered one. */

@@ -34,13 +34,14 @@ public record SagaNotes(StateParts parts) {
     private static final String UNREVERSED = PREFIX + ":unreversed";
     private static final String PLAIN_SEND = PREFIX + ":sent";
     private static final String GUESS = PREFIX + ":guess:";
-    private static final String REPORT = PREFIX + ":report:";
+
     private static final String EXPIRED_RESULT = PREFIX + ":doubted:expired";
     private static final String RECEIVED = PREFIX + ":received:";
     private static final String HELD = PREFIX + ":held:";
     private static final String REFUSED_CALL = HELD + "call:";
     private static final String EARLY = HELD + "early:";
     private static final String RUN = RequestTable.SKIPPED + "run";
+    private static final String REPORT = RequestTable.SKIPPED + "report:";
 
     /** A deletion shortens the life of an entry that never expires, but not of one that expires in a century. */
     private static final long RUN_MILLIS = TimeUnit.DAYS.toMillis(36_500);
@@ -280,8 +281,14 @@ public record SagaNotes(StateParts parts) {
                 .toList();
     }
 
-    public void setReport(String deadLetter, boolean isOpen) {
-        set(REPORT + deadLetter, isOpen ? StoredReply.none("") : null);
+    /** A report outlives the saga's deletion, like its dead letter. */
+    public void addReport(String deadLetter, long nowMillis) {
+        var key = REPORT + deadLetter;
+        parts.requests().edit(key, Request.internal(key, nowMillis + RUN_MILLIS, StoredReply.none("")));
+    }
+
+    public void removeReport(String deadLetter) {
+        set(REPORT + deadLetter, null);
     }
 
     // ---- erasure and deletion
@@ -303,7 +310,7 @@ public record SagaNotes(StateParts parts) {
         clear(HELD);
     }
 
-    /** Removes everything but the number of the run. */
+    /** Removes everything but the number of the run and the reports. */
     public void clear() {
         clear(PREFIX);
     }

@@ -50,7 +50,7 @@ class CarelessProgramsTest {
         }
     }
 
-    /** A run that was right must stay so, unless the verdict on its step is unknown. Prints those by cause. */
+    /** A run that was right must stay so, unless it was lucky: its program loses money if the fault strikes a little later. Prints those by cause. */
     private static void compareWithRelease(List<Trial> trials, Properties right) {
         var changed = trials.stream()
                 .filter(each -> right.containsKey(each.key()) && each.outcome() != Outcome.RIGHT)
@@ -72,8 +72,6 @@ class CarelessProgramsTest {
     private static String doubtOf(Trial trial) {
         if (trial.details().contains("is not retried until")) {
             return "a parked rejection";
-        } else if (trial.step().isEmpty() && trial.details().contains("may have left work half done")) {
-            return "a withheld undo with a report";
         }
         return trial.program() instanceof SagaProgram saga ? saga.causeOfDoubt(trial.step()) : "";
     }

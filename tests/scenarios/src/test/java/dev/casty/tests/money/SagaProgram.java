@@ -90,18 +90,8 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
             var transfers = legs.stream().map(Leg::transfer).toList();
             if (transfers.contains(Transfer.BROKER_CALL) || transfers.contains(Transfer.GATEWAY_CALL)) {
                 return "a call whose receiver makes a once ask";
-            } else if (transfers.contains(Transfer.TELLER_CALL)) {
-                return "a call whose receiver has a service";
-            } else if (legs.stream()
-                    .anyMatch(each ->
-                            each.transfer().isBookedByBank() && !each.reversal().isExternal())) {
-                return "an undo that addresses an actor with a service";
             }
-            return transfers.contains(Transfer.ONCE_ASK)
-                            || transfers.contains(Transfer.BROKER_ASK)
-                            || transfers.contains(Transfer.LEDGER)
-                    ? "a step's once asks"
-                    : "";
+            return transfers.contains(Transfer.BROKER_ASK) ? "a once ask whose receiver makes another" : "";
         }
     }
 

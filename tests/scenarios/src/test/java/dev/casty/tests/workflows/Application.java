@@ -1,5 +1,7 @@
 package dev.casty.tests.workflows;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toSet;
 
 import dev.casty.ActorSystem;
@@ -14,13 +16,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** The application around one saga class. It sends requests through its nodes in turn, and reads their outcomes. */
 final class Application {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** What an operator sees before any saga is activated by a query. */
-    record Overview(Set<String> reportedPaths, List<EffectReport> deadLetters) {}
+    record Overview(Set<String> reportedPaths, Set<String> unsettledPaths, List<EffectReport> deadLetters) {}
 
     private final SagaShape saga;
     private final Deployment deployment;
@@ -110,12 +113,16 @@ final class Application {
     }
 
     Overview overview() {
-        var reported = deployment.nodes().stream()
+        var listed = deployment.nodes().stream()
                 .filter(each -> each.health().reasons().stream().anyMatch(Health.Reason::isWarning))
                 .flatMap(each -> each.inspector().stuckEffects().stream())
-                .map(StuckEffect::sender)
-                .collect(toSet());
-        return new Overview(reported, saga.awaits().isEmpty() ? List.of() : deadLetters());
+                .collect(partitioningBy(
+                        each -> each.lastCause().startsWith("may have left work half done"),
+                        mapping(StuckEffect::sender, toSet())));
+        return new Overview(
+                listed.getOrDefault(false, Set.of()),
+                listed.getOrDefault(true, Set.of()),
+                saga.awaits().isEmpty() ? List.of() : deadLetters());
     }
 
     Outcome outcome(Run run, Overview overview) {
@@ -129,12 +136,14 @@ final class Application {
                                 && each.message().endsWith("Signal" + step.number())))
                 .map(StepShape::name)
                 .collect(toSet());
+        Predicate<String> isOfRun = path -> path.endsWith(saga.className() + "-" + run.key());
         return new Outcome(
                 status,
                 effects,
                 client.received(node, run.key()),
                 deadLetters,
-                overview.reportedPaths().stream().anyMatch(each -> each.endsWith(saga.className() + "-" + run.key())),
+                overview.reportedPaths().stream().anyMatch(isOfRun),
+                overview.unsettledPaths().stream().anyMatch(isOfRun),
                 isOnSecondRelease);
     }
 

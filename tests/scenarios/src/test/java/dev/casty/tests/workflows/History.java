@@ -33,6 +33,9 @@ final class History {
 
     boolean hasAcceptedCancel;
 
+    /** Whether an earlier run under the same key may have left a report, which nobody settles. */
+    boolean inheritsReport;
+
     private final Supplier<Duration> clock;
     private final List<String> lines = new ArrayList<>();
     private final Map<Trouble, Duration> firstStrikes = new HashMap<>();

@@ -46,6 +46,20 @@ final class Oracle {
             checkKept(step);
         }
         require(!outcome.isReported(), Kind.WRONG_HEALTH, "the saga has ended, but is reported as stuck");
+        require(
+                !outcome.isUnsettled() || mayLeaveReport() || history.inheritsReport,
+                Kind.WRONG_HEALTH,
+                "the saga has left a report without a reason");
+    }
+
+    /**
+     * No undo method reverses the call of the start. And if a crash cuts off a step that delivers and books, nothing shows
+     * whether the withheld refund was meant for the booking.
+     */
+    boolean mayLeaveReport() {
+        return (outcome.status().phase() == Phase.UNDONE && saga.callsOutsideSteps())
+                || saga.steps().stream()
+                        .anyMatch(each -> each.work() == Work.MIXED && each.has(Trait.UNDOABLE) && mayHaveFailed(each));
     }
 
     /** Judges a saga that has neither ended nor asked for an operator. It may only lack a message. */

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows that the oracle rejects wrong outcomes, which a correct runtime never produces. */
 class OracleTest {
@@ -86,6 +88,23 @@ class OracleTest {
         assertViolates(Kind.WRONG_HEALTH, waiting(Phase.UNDOING, "step0", false)::checkWait);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UNDONE, true, true", "UNDONE, false, false", "COMPLETED, true, false"})
+    void aSagaMayLeaveAReportIfItIsUndoneAfterACallOfItsStart(Phase phase, boolean startCalls, boolean isAccepted)
+            throws Violation {
+        var saga = new SagaShape(1, List.of(), TRANSFER.change(), startCalls, false, false, false);
+        var status = new SagaStatus(phase, "", List.of(), "", Instant.EPOCH);
+        history.isOpposed = true;
+
+        var oracle = new Oracle(saga, history, new Outcome(status, Map.of(), List.of(), Set.of(), false, true, false));
+
+        if (isAccepted) {
+            oracle.checkEnd();
+        } else {
+            assertViolates(Kind.WRONG_HEALTH, oracle::checkEnd);
+        }
+    }
+
     private Oracle ended(Phase phase, Map<String, Integer> effects) {
         return oracle(new SagaStatus(phase, "", List.of(), "", Instant.EPOCH), effects, false);
     }
@@ -95,7 +114,8 @@ class OracleTest {
     }
 
     private Oracle oracle(SagaStatus status, Map<String, Integer> effects, boolean isReported) {
-        return new Oracle(TRANSFER, history, new Outcome(status, effects, List.of(), Set.of(), isReported, false));
+        return new Oracle(
+                TRANSFER, history, new Outcome(status, effects, List.of(), Set.of(), isReported, false, false));
     }
 
     private static void assertViolates(Kind kind, ThrowingCallable check) {

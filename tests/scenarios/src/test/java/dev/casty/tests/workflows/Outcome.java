@@ -11,7 +11,8 @@ import java.util.Set;
  * @param effects the balance or the number of bookings of each leg
  * @param received the steps whose awaited message was handled
  * @param deadLetters the steps whose awaited message is listed as a dead letter
- * @param isReported whether a node's health has a warning for the saga
+ * @param isReported whether a node's health lists the saga as stuck
+ * @param isUnsettled whether it lists a report of the saga, or of an earlier run under its key
  */
 record Outcome(
         SagaStatus status,
@@ -19,6 +20,7 @@ record Outcome(
         List<String> received,
         Set<String> deadLetters,
         boolean isReported,
+        boolean isUnsettled,
         boolean isOnSecondRelease) {
     /** Doesn't call {@link SagaStatus#needsOperator}, because the checker also runs on releases without that method. */
     boolean needsOperator() {

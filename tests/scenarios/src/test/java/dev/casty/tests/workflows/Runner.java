@@ -9,10 +9,12 @@ import dev.casty.tests.workflows.Script.Inject;
 import dev.casty.tests.workflows.Script.Wave;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -46,6 +48,8 @@ final class Runner {
     private final Map<String, History> open = new LinkedHashMap<>();
 
     private final Map<String, Map<String, Integer>> balances = new TreeMap<>();
+
+    private final Set<String> keysInDoubt = new HashSet<>();
 
     private Runner(SagaShape saga, Script script, Deployment deployment, Build build, Tally tally) {
         this.saga = saga;
@@ -92,7 +96,11 @@ final class Runner {
                 deployment.advance(RETENTION.plus(QUIET_PERIOD));
             }
             var wave = script.waves().get(i);
-            wave.runs().forEach(each -> open.put(each.id(), application.add(each)));
+            for (var run : wave.runs()) {
+                var history = application.add(run);
+                history.inheritsReport = keysInDoubt.contains(run.key());
+                open.put(run.id(), history);
+            }
             playEvents(wave);
             settle(wave);
         }
@@ -181,6 +189,9 @@ final class Runner {
         try {
             if (outcome.status().hasEnded()) {
                 oracle.checkEnd();
+                if (oracle.mayLeaveReport()) {
+                    keysInDoubt.add(history.run.key());
+                }
                 tally.add(script, history, outcome);
                 if (history.waits.isEmpty()) {
                     balances.put(history.run.id(), outcome.effects());

@@ -57,29 +57,42 @@ public record CallEvidence(Activation activation) {
     }
 
     /** Returns the verdict on a call that has an outcome, by the rules of the saga's defaults. */
-    Verdict verdictOn(Call call, ActorType<?, ?> receiver, Object message) {
-        return Verdict.of(
-                of(call, receiver, message, Policy.of(activation.type()).waitsInDoubt()));
+    Verdict verdictOn(Call call, Object message) {
+        return Verdict.of(of(call, message, waitsInDoubt()));
     }
 
     /** Whether a withdrawal that its durable receiver confirms would leave a pending call unknown. */
-    boolean doubtsWithdrawal(Call call, ActorType<?, ?> receiver) {
-        var withdrawn = rejected(
-                call,
-                Services.areProvidedTo(receiver),
-                Policy.of(activation.type()).waitsInDoubt());
-        return Verdict.of(withdrawn) == Verdict.UNKNOWN;
+    boolean doubtsWithdrawal(Call call) {
+        return Verdict.of(rejected(call, waitsInDoubt())) == Verdict.UNKNOWN;
     }
 
-    /** Whether a call was refused or withdrawn, but its receiver may have changed an actor, or may have used a service unseen. */
-    public boolean contradictsRejection(Call call, Object message) {
-        var receiver = CallPeer.at(call.receiver(), activation).type();
-        return notes().has(call.id(), CallFact.ASKED)
-                || Verdict.of(of(call, receiver, message, true)) != Verdict.of(of(call, receiver, message, false));
+    /** Whether the receiver has made a {@code once} ask for the call that wasn't refused. */
+    public boolean hasAsked(Call call) {
+        return notes().has(call.id(), CallFact.ASKED);
+    }
+
+    /** Whether such an ask is the only reason to doubt that a call was rejected without an effect. */
+    public boolean isInDoubtOnlyForAsk(Call call, Object message) {
+        return hasAsked(call) && Verdict.of(of(call, message, false)) == Verdict.NOTHING;
+    }
+
+    /**
+     * Whether a rolled-back attempt of a durable receiver may have reached a service. That doesn't change the verdict, because
+     * the service may be a lookup, and a saga with such a receiver must not wait for an operator.
+     */
+    public boolean mayHaveUsedService(Call call, ActorType<?, ?> receiver, Object message) {
+        return notes().has(call.id(), CallFact.ASKED_OUTSIDE)
+                || (notes().has(call.id(), CallFact.ATTEMPT_UNFINISHED)
+                        && !(message instanceof GetResult)
+                        && Services.areProvidedTo(receiver));
+    }
+
+    private boolean waitsInDoubt() {
+        return Policy.of(activation.type()).waitsInDoubt();
     }
 
     /** Versions 1 and 2 of the defaults doubt only the attempts of a receiver that is not durable. */
-    private Evidence of(Call call, ActorType<?, ?> receiver, Object message, boolean waitsInDoubt) {
+    private Evidence of(Call call, Object message, boolean waitsInDoubt) {
         var reply = call.reply();
         var answer = switch (reply.state()) {
             case DONE -> Answer.HANDLED;
@@ -90,18 +103,15 @@ public record CallEvidence(Activation activation) {
                         : Answer.REJECTED;
             case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
         };
-        return answer == Answer.REJECTED
-                ? rejected(call, !(message instanceof GetResult) && Services.areProvidedTo(receiver), waitsInDoubt)
-                : new Evidence(answer, false, false, false);
+        return answer == Answer.REJECTED ? rejected(call, waitsInDoubt) : new Evidence(answer, false, false, false);
     }
 
-    private Evidence rejected(Call call, boolean hasServices, boolean waitsInDoubt) {
-        var notes = notes();
-        boolean isExternal = notes.has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
+    private Evidence rejected(Call call, boolean waitsInDoubt) {
+        boolean isExternal = notes().has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
         return new Evidence(
                 Answer.REJECTED,
-                isExternal || notes.has(call.id(), CallFact.ATTEMPT_UNFINISHED),
-                isExternal || (waitsInDoubt && hasServices),
-                waitsInDoubt && notes.has(call.id(), CallFact.ASKED));
+                isExternal || notes().has(call.id(), CallFact.ATTEMPT_UNFINISHED),
+                isExternal,
+                waitsInDoubt && hasAsked(call));
     }
 }

@@ -260,8 +260,7 @@ public final class CallSender {
     /** A parked call is withdrawn in any case, because it wouldn't be retried. */
     private boolean isCertainIfWithdrawn(OpenCall call) {
         return call.hasDurableReceiver()
-                && (!evidence.doubtsWithdrawal(call.stored(), call.receiverType())
-                        || activation.failures.ifParked(call.id) != null);
+                && (!evidence.doubtsWithdrawal(call.stored()) || activation.failures.ifParked(call.id) != null);
     }
 
     /** The receiver may have answered while the withdrawal was being committed. */

@@ -61,7 +61,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         if (!destination.channel.isPipelined()
                 && activation.isSaga()
                 && new SagaNotes(activation.parts).isGuess(entry.id())) {
-            var undo = new RepeatableTurn(activation.type().actorClass().getName(), "", activation.path);
+            var undo = RepeatableTurn.ofUndo(activation.type().actorClass().getName(), activation.path);
             message.mark(new OriginMark(undo, false, 0), activation.system.clock());
         }
         return this;

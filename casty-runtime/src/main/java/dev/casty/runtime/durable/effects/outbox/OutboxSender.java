@@ -121,7 +121,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
         deliver(to, message, encode(to, message), kind, timeoutMillis);
     }
 
-    /** Like {@link #deliver}, for an undo of work that may not have happened. The receiver must not change a durable actor. */
+    /** Like {@link #deliver}, for an undo of work that may not have happened. The receiver reports it if it changes a durable actor. */
     public void deliverGuess(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
         deliver(to, message, encode(to, message), kind, timeoutMillis, true);
     }

@@ -63,7 +63,7 @@ final class PendingResult extends InboxItem {
         var sent = call.stored().message().decode(type, activation.surroundings());
         var outcome = call.stored().reply();
         int number = type.messages().indexOf(sent.getClass());
-        var verdict = activation.isSaga() ? new CallEvidence(activation).verdictOn(call.stored(), type, sent) : null;
+        var verdict = activation.isSaga() ? new CallEvidence(activation).verdictOn(call.stored(), sent) : null;
         boolean isWithdrawn =
                 outcome.state() == StoredReply.State.NO_REPLY && verdict == Verdict.NOTHING && call.needsCertainty();
         Result<?> result = switch (outcome.state()) {

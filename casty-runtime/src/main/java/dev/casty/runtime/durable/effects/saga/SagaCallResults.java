@@ -12,7 +12,6 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.runtime.durable.parts.CallTable.Call;
-import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.saga.SagaStatus;
 import dev.casty.spi.GeneratedRef;
@@ -66,46 +65,52 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
     private void keepEvidence(CallResult message, Call call, Returned returned, StepRequests requests) {
         var receiver = receiverOf(call);
         var state = driver.state();
-        boolean isContradicted = new CallEvidence(session.activation).contradictsRejection(call, message.call());
+        var evidence = new CallEvidence(session.activation);
         boolean isExpired =
                 OutcomeCodec.isExpiredResult(message.call(), call.reply().reason());
         if (verdictOf(message) == Verdict.NOTHING) {
+            boolean mayHaveUsedService = evidence.mayHaveUsedService(call, receiver.actorType(), message.call());
             if (state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep()) {
                 session.notes.addRefusedCall(call);
             } else if (state.work().calls() + returned.calls() > 1
                     || state.work().effect() != SagaState.Effect.NONE
                     || !requests.isEmpty()) {
                 requests.callEnded(receiver.path(), Kind.CALL_NOT_DONE);
+                if (mayHaveUsedService) {
+                    requests.callEnded(receiver.path(), Kind.FAILED_OUTSIDE);
+                }
             }
-            reportIfDoubtful(receiver.path(), isExpired, isContradicted);
-            if (session.notes.has(call.id(), SagaNotes.CallFact.ASKED_OUTSIDE)) {
-                driver.reports.receiverHasAskedOutside(receiver.path());
+            reportIfDoubtful(receiver.path(), isExpired, evidence.hasAsked(call));
+            if (mayHaveUsedService) {
+                driver.reports.receiverMayHaveUsedService(receiver.path());
             }
         } else if (isExpired && session.waitsInDoubt()) {
             session.notes.setExpiredResult(true);
         } else if (session.waitsInDoubt() && !state.work().isUndo()) {
-            if (isContradicted) {
+            if (evidence.isInDoubtOnlyForAsk(call, message.call())) {
                 requests.callEnded(receiver.path(), Kind.CALL_IN_DOUBT);
-            } else if (!receiver.actorType().standsFor().durable()) {
+            } else if (evidence.hasAsked(call)
+                    || !receiver.actorType().standsFor().durable()) {
                 boolean isOnlyRequest = state.work().calls() + returned.calls() == 1
                         && requests.receivers().isEmpty();
                 requests.callEnded(
-                        receiver.path(), isOnlyRequest ? Kind.ONLY_CALL_IN_DOUBT : Kind.EXTERNAL_CALL_IN_DOUBT);
+                        receiver.path(),
+                        isOnlyRequest || evidence.hasAsked(call) ? Kind.UNMATCHED_CALL : Kind.EXTERNAL_CALL_IN_DOUBT);
             }
         }
     }
 
     /** Reports a refusal that only versions 1 and 2 of the defaults believe. */
-    private void reportIfDoubtful(String receiver, boolean isExpired, boolean isContradicted) {
+    private void reportIfDoubtful(String receiver, boolean isExpired, boolean hasAsked) {
         if (isExpired) {
             SagaHazard.EXPIRED_RESULT.report(
                     session.activation,
                     "has taken the missing result of another saga for a refusal, although that may have completed");
-        } else if (isContradicted) {
+        } else if (hasAsked) {
             SagaHazard.DOUBTFUL_REJECTION.report(
                     session.activation,
                     "has taken a refused or withdrawn call for one without an effect, although " + receiver
-                            + " has made a once request for it, or has failed while it has a @Provided service");
+                            + " has made a once request for it");
         }
     }
 

@@ -395,13 +395,4 @@ final class SagaDriver<R extends @Nullable Object> {
         remind(session.activation.type().requestRetention(), DELETION);
         results.replyToWaiters();
     }
-
-    /** A deletion would end the reminder that keeps a report visible. */
-    void deleteUnlessReported() {
-        if (reports.refresh()) {
-            remind(WaitingSagas.INTERVAL, DELETION);
-        } else {
-            context.deleteState();
-        }
-    }
 }

@@ -17,7 +17,7 @@ enum SagaHazard {
     OUTSIDE_OF_STEPS("Check the receiver, and move that work into a step with an undo method"),
     PLAIN_SEND("Check that actor, and send the message with ctx.call(...)"),
     DOUBTFUL_REJECTION("Check that actor. With version 3 of the defaults, the result of such a call is unknown"),
-    RELAYED_REQUEST("Check that service, and have the step call its actor directly"),
+    RELAYED_REQUEST("Check that service, and have the step itself make the request, with its StepId"),
     EXPIRED_RESULT(
             "Check the other saga, and ask for its result earlier or extend its @RequestRetention. With version 3 of"
                     + " the defaults, such a saga waits for an operator");

@@ -273,12 +273,12 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
 
     @Override
     public void timeout(String step) throws Exception {
-        if (!isStarted()) {
+        if (step.equals(SagaReports.REMINDER)) {
+            driver.reports.reminded();
+        } else if (!isStarted()) {
             return;
         } else if (step.equals(SagaDriver.DELETION)) {
-            driver.deleteUnlessReported();
-        } else if (step.equals(SagaReports.REMINDER)) {
-            driver.reports.reminded();
+            context.deleteState();
         } else if (step.equals(SagaDriver.REPORT)) {
             report(driver.state());
         } else if (driver.status().step().equals(step)
@@ -290,6 +290,10 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     /** Called when any method has asked for the saga's deletion. */
     public void beforeDeletion() {
         checkDeletion();
+        if (driver.reports.hasOpen()) {
+            // The key must become free for another run, so the next incarnation keeps the reports visible.
+            driver.trigger(saga.sagaTimeout(SagaReports.REMINDER));
+        }
         long now = session.activation.wallMillis();
         if (!isStarted()) {
             return;

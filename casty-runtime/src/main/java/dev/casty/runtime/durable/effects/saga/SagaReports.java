@@ -9,7 +9,6 @@ import dev.casty.spi.SagaActor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Keeps the doubts that don't stop a saga visible until an operator has settled them. A report is a dead letter of the saga, and
@@ -21,20 +20,42 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
 
     /** Makes a dead letter a report. */
     void add(String deadLetter) {
-        session.notes.setReport(deadLetter, true);
+        session.notes.addReport(deadLetter, session.activation.wallMillis());
         refresh();
     }
 
-    /** Reports a call that counts as having had no effect, because the asks of its receiver may only read. No rule holds a service to that. */
-    void receiverHasAskedOutside(String receiver) {
-        var occurrence = "has taken a refused or withdrawn call for one without an effect, although " + receiver
-                + " has failed after an ask that may have reached a service";
+    /** Makes a report that has no message of its own. {@code occurrence} continues a sentence about the saga. */
+    private void add(String occurrence, String check) {
+        add(session.deadLetters.keep(
+                new Resume(), "the saga " + occurrence + ". " + check + ", and drop this dead letter"));
+    }
+
+    /** Reports a call that counts as having had no effect, although the rollback of its receiver may have missed something. */
+    void receiverMayHaveUsedService(String receiver) {
+        var occurrence =
+                "has taken a refused or withdrawn call for one without an effect, although an unfinished attempt of "
+                        + receiver + " may have reached a service";
         if (session.waitsInDoubt()) {
-            add(session.deadLetters.keep(
-                    new Resume(), "the saga " + occurrence + ". Check that service, and drop this dead letter"));
+            add(occurrence, "Check that service");
         } else {
             SagaHazard.RELAYED_REQUEST.report(session.activation, occurrence);
         }
+    }
+
+    /** Reports a step that counts as having had no effect, although it seems to have made a request besides its calls. */
+    void undeclaredRequest(String step) {
+        add(
+                "doesn't undo " + step
+                        + ", whose calls were refused, although that step may have made a request to a service",
+                "Reverse that request by hand");
+    }
+
+    /** Reports a message of an undo method that was sent, although the step may not have done what it reverses. */
+    void unmatchedUndo(String step, String receiver) {
+        add(
+                "has undone " + step + " with a message to " + receiver
+                        + ", although that part of the step may not have happened",
+                "Check that actor");
     }
 
     /** Reports what a saga has left open at its end. */
@@ -81,28 +102,31 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
         cell.remind(SagaNotes.REPORT_REMINDER, WaitingSagas.INTERVAL, Duration.ZERO, saga.sagaTimeout(REMINDER));
     }
 
-    /** Forgets the reports that an operator has settled, and lists the saga if others are left. Returns whether they are. */
-    boolean refresh() {
+    /** Lists the saga for as long as it has an open report. */
+    private void refresh() {
         var activation = session.activation;
-        boolean isOpen = false;
-        for (var each : session.notes.reports()) {
-            if (activation.parts.hasOutbox() && activation.parts.outbox().findDeadLetter(each) != null) {
-                isOpen = true;
-            } else {
-                session.notes.setReport(each, false);
-            }
-        }
         var waiting = activation.system.waitingSagas();
-        if (isOpen) {
-            var since = Objects.requireNonNull(saga.sagaProgress(), "progress")
-                    .status()
-                    .since();
+        if (hasOpen()) {
+            var progress = saga.sagaProgress();
+            var since = progress == null
+                    ? activation.system.clock().instant()
+                    : progress.status().since();
             remind();
             activation.hold(DeferredEffect.of(() -> list(waiting, since)));
         } else {
             waiting.settle(activation.path);
         }
-        return isOpen;
+    }
+
+    /** Returns whether a report is open, and forgets those that an operator has settled. */
+    boolean hasOpen() {
+        var parts = session.activation.parts;
+        for (var each : session.notes.reports()) {
+            if (!parts.hasOutbox() || parts.outbox().findDeadLetter(each) == null) {
+                session.notes.removeReport(each);
+            }
+        }
+        return !session.notes.reports().isEmpty();
     }
 
     private void list(WaitingSagas waiting, Instant since) {

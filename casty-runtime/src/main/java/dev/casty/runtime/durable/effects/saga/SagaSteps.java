@@ -215,6 +215,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             reportKept(change);
         }
         requests.receiverOfOrder().ifPresent(each -> reportKept("has had " + each + " use its service"));
+        if (driver.state().work().calls() > 0 && driver.machine().current().hasUndeclaredRequest()) {
+            driver.reports.undeclaredRequest(driver.state().step());
+        }
         return "";
     }
 

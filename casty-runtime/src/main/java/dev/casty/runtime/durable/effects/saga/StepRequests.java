@@ -92,7 +92,7 @@ final class StepRequests {
                     .distinct()
                     .forEach(each -> noteOnce(Note.ofCall(each, Kind.ROLLED_BACK)));
             asked.values().stream()
-                    .filter(this::mayHaveUsedService)
+                    .filter(this::isAnsweredByService)
                     .map(RetryingRequest::path)
                     .sorted()
                     .forEach(each -> noteOnce(Note.ofAnswer(each)));
@@ -101,7 +101,7 @@ final class StepRequests {
         }
     }
 
-    private boolean mayHaveUsedService(RetryingRequest request) {
+    private boolean isAnsweredByService(RetryingRequest request) {
         return Policy.of(activation.type()).waitsInDoubt()
                 && request.outcome().get() == RequestOutcome.DONE
                 && Services.areProvidedTo(request.receiver());
@@ -163,36 +163,36 @@ final class StepRequests {
     }
 
     /**
-     * Returns the verdict on the step's messages to an actor. A request that hasn't arrived never will.
+     * Returns the verdict on each of the step's messages to an actor, as far as it concerns actors. A request that hasn't
+     * arrived never will.
      *
      * @throws AskException if a later try may succeed
      */
-    Verdict verdictOn(ActorEndpoint receiver, boolean hasServices) {
+    List<Verdict> verdictsOn(ActorEndpoint receiver) {
         boolean isCommitted = has(receiver.path(), Kind.DELIVERED);
-        return Verdict.ofParts(notesOf(receiver.path())
+        return notesOf(receiver.path())
                 .filter(each -> each.kind() != Kind.ANSWERED)
                 .filter(each -> !isCommitted || each.kind() != Kind.ROLLED_BACK)
-                .map(each -> Verdict.of(evidenceOf(each, receiver, hasServices)))
-                .toList());
+                .map(each -> Verdict.of(new Evidence(answerTo(each, receiver), false, false, false)))
+                .toList();
     }
 
-    private Evidence evidenceOf(Note note, ActorEndpoint receiver, boolean hasServices) {
+    private Evidence.Answer answerTo(Note note, ActorEndpoint receiver) {
         return switch (note.kind()) {
-            case ASKED, FAILED, FAILED_OUTSIDE ->
-                switch (lookUp(receiver, note)) {
-                    case HANDLED -> Evidence.HANDLED;
-                    case MISSING -> Evidence.MISSING;
-                    // A handler that has changed no field may have used a service too.
-                    case REJECTED ->
-                        Evidence.rejected(
-                                note.kind() != Kind.ASKED || has(receiver.path(), Kind.ANSWERED),
-                                hasServices || note.kind() == Kind.FAILED_OUTSIDE);
-                };
-            case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE, ANSWERED ->
-                Evidence.rejected(false, hasServices);
-            case DELIVERED -> Evidence.HANDLED;
-            case EXTERNAL_CALL_IN_DOUBT, ONLY_CALL_IN_DOUBT, CALL_IN_DOUBT -> Evidence.MISSING;
+            case ASKED, FAILED, FAILED_OUTSIDE -> lookUp(receiver, note);
+            case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE, ANSWERED -> Evidence.Answer.REJECTED;
+            case DELIVERED -> Evidence.Answer.HANDLED;
+            case EXTERNAL_CALL_IN_DOUBT, UNMATCHED_CALL, CALL_IN_DOUBT -> Evidence.Answer.MISSING;
         };
+    }
+
+    /** Whether a handler of an actor may have reached a service for the step, without changing a field. */
+    boolean mayHaveUsedService(ActorEndpoint receiver) {
+        return notesOf(receiver.path()).anyMatch(each -> switch (each.kind()) {
+            case FAILED_OUTSIDE -> true;
+            case ASKED, FAILED, ANSWERED -> Services.areProvidedTo(receiver);
+            default -> false;
+        });
     }
 
     /** Returns how often each actor has been changed, without those that haven't. Only this attempt's receivers can be asked. */
@@ -211,7 +211,7 @@ final class StepRequests {
         return changes;
     }
 
-    /** Returns how often the step has changed an actor's state, or {@link #UNKNOWN}. Throws like {@link #verdictOn}. */
+    /** Returns how often the step has changed an actor's state, or {@link #UNKNOWN}. Throws like {@link #verdictsOn}. */
     int changesOf(ActorEndpoint receiver) {
         var answers = notesOf(receiver.path())
                 .filter(Note::mayHaveChanged)

@@ -3,10 +3,10 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.send.ReadOnlyUndo;
 import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
-import dev.casty.runtime.durable.effects.verdict.Evidence;
 import dev.casty.runtime.durable.effects.verdict.Verdict;
 import dev.casty.runtime.durable.parts.AskNotes.Kind;
 import dev.casty.spi.GeneratedRef;
@@ -14,14 +14,17 @@ import dev.casty.spi.SagaStep;
 import dev.casty.spi.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The guard for version 3 of the defaults. If the verdict on a step is unknown, its undo method still runs, because it has to
  * cope with external work that never happened. Each of its messages to a durable actor follows the {@link Verdict} on what the step
- * has done to that actor: it is sent if that is done, kept as a dead letter if nothing has happened, and otherwise stops the undo.
+ * has done to that actor: it is sent if that is done, and stops the undo if that is unknown. If nothing has happened, it may still
+ * reach the actor's service as a {@link ReadOnlyUndo}, and is otherwise kept as a dead letter.
  */
 final class StrictUndoGuard implements UndoGuard {
     private final SagaSession session;
@@ -36,7 +39,12 @@ final class StrictUndoGuard implements UndoGuard {
 
     private final List<Message> undecided = new ArrayList<>();
     private final boolean isUndoMethod;
-    private boolean hasWithheld;
+
+    /** The dead letters of the messages that the method wasn't allowed to send. */
+    private final List<String> withheld = new ArrayList<>();
+
+    /** The durable actors to which a message was sent without a check. */
+    private final SequencedSet<ActorEndpoint> unchecked = new LinkedHashSet<>();
 
     /** Whether the method has sent a message to an actor that is not durable. */
     private boolean usesGateway;
@@ -70,30 +78,16 @@ final class StrictUndoGuard implements UndoGuard {
         return !step.maySendTo(to.getClass()) && requests.isEmpty();
     }
 
-    /** Whether the step has only called a gateway, with an unknown result, and the method reverses that in another way. */
-    private boolean bypassesGateway() {
-        return isUndoMethod && !usesGateway && requests.has(Kind.ONLY_CALL_IN_DOUBT);
-    }
-
     @Override
     public void deliver(GeneratedRef to, Object message, Runnable send) {
         if (effect.lacksTransaction()) {
             session.deadLetters.keepUnsent(to, message);
-        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED || bypassesGateway()) && !isExternal(to)) {
+        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED) && !isExternal(to)) {
             messageCounts.merge(to.path(), 1, Integer::sum);
             undecided.add(new Message(to, message, send));
         } else {
-            reportIfUnmatched((ActorEndpoint) to.target());
+            unchecked.add((ActorEndpoint) to.target());
             send.run();
-        }
-    }
-
-    /** An external step may have reached an actor through a static field, and a fan-out may undo a call that was refused. */
-    private void reportIfUnmatched(ActorEndpoint receiver) {
-        if (bypassesGateway()
-                || (effect == Effect.UNCERTAIN && !Services.areProvidedTo(receiver))
-                || requests.has(receiver.path(), Kind.CALL_NOT_DONE)) {
-            SagaHazard.reportUnmatchedUndo(activation, step, receiver.path());
         }
     }
 
@@ -102,7 +96,7 @@ final class StrictUndoGuard implements UndoGuard {
     public void ask(RetryingRequest request, Ask ask) {
         var type = request.receiver().knownType();
         if (!isInDoubt()) {
-            reportIfUnmatched(request.receiver());
+            unchecked.add(request.receiver());
             return;
         }
         messageCounts.merge(request.path(), 1, Integer::sum);
@@ -112,7 +106,7 @@ final class StrictUndoGuard implements UndoGuard {
             } else if (type == null || StepRequests.hasReply(type, ask.message())) {
                 throw stop("asks " + request.path() + ", which the step hasn't changed");
             }
-            withhold(GeneratedRef.of(type.ref((Target) request.receiver())), ask.message());
+            keepFromChanging(GeneratedRef.of(type.ref((Target) request.receiver())), ask.message());
             ask.complete(null);
         } catch (RuntimeException e) {
             failure = e;
@@ -125,7 +119,7 @@ final class StrictUndoGuard implements UndoGuard {
         usesGateway = true;
         return (isInDoubt() && !isExternal(to))
                 || requests.has(to.path(), Kind.EXTERNAL_CALL_IN_DOUBT)
-                || requests.has(Kind.ONLY_CALL_IN_DOUBT);
+                || requests.has(Kind.UNMATCHED_CALL);
     }
 
     @Override
@@ -135,14 +129,15 @@ final class StrictUndoGuard implements UndoGuard {
         } else if (isInDoubt() && activation.persistence.effects().reachDurableActor()) {
             throw stop("sends a message that can't be matched with a change");
         }
+        var matched = undecided.stream().filter(each -> isDone(each.receiver())).toList();
         for (var each : undecided) {
-            boolean isBesideGateway = usesGateway && effect == Effect.COMMITTED && !isInDoubt();
-            if (isBesideGateway || isDone(each.receiver())) {
+            if (matched.contains(each)) {
                 each.send().run();
             } else {
-                withhold(each.to(), each.content());
+                keepFromChanging(each.to(), each.content());
             }
         }
+        unchecked.forEach(this::reportIfUnmatched);
         if (isInDoubt() && isUndoMethod) {
             checkOtherReceivers();
         }
@@ -150,46 +145,57 @@ final class StrictUndoGuard implements UndoGuard {
 
     /** Returns whether one message reverses the step's work at an actor, or false if there is none. Stops the undo if that is unknown. */
     private boolean isDone(ActorEndpoint receiver) {
-        var verdict = verdictOn(receiver, Services.areProvidedTo(receiver));
-        if (verdict == Verdict.UNKNOWN
-                || (verdict == Verdict.DONE && messageCounts.getOrDefault(receiver.path(), 0) > 1)) {
-            throw stop("addresses " + receiver.path()
-                    + ", although that part of the step may not have happened, or only in part");
+        var path = receiver.path();
+        // The receiver of a call in doubt may have changed any actor.
+        var parts = requests.has(Kind.CALL_IN_DOUBT) ? List.of(Verdict.UNKNOWN) : requests.verdictsOn(receiver);
+        var verdict = Verdict.ofParts(parts);
+        if (verdict == Verdict.NOTHING) {
+            return false;
+        } else if (verdict == Verdict.UNKNOWN
+                || messageCounts.getOrDefault(path, 0) > 1
+                || requests.has(path, Kind.CALL_NOT_DONE)) {
+            throw stop("addresses " + path + ", although that part of the step may not have happened, or only in part");
+        } else if (parts.size() > 1) {
+            reports.unmatchedUndo(step.name(), path); // the message may also reverse the parts without an effect
         }
-        return verdict == Verdict.DONE;
+        return true;
     }
 
-    private Verdict verdictOn(ActorEndpoint receiver, boolean hasServices) {
-        if (requests.has(Kind.CALL_IN_DOUBT)) {
-            return Verdict.of(Evidence.MISSING); // its receiver may have changed any actor
+    /** Handles a message to an actor that the step hasn't changed. The actor's service may still have work to reverse. */
+    private void keepFromChanging(GeneratedRef to, Object message) {
+        var receiver = (ActorEndpoint) to.target();
+        boolean mayReverseOwnRequest = (step.hasRequest() || step.hasService()) && !requests.concerns(to.path());
+        boolean isForService =
+                requests.mayHaveUsedService(receiver) || (mayReverseOwnRequest && Services.areProvidedTo(receiver));
+        if (isForService && ReadOnlyUndo.succeeds(activation.turn.actor(), receiver, message)) {
+            return;
         }
-        // The undo may be asking an actor with a service to reverse the step's own request to that service. A step that
-        // has
-        // asked other actors has more likely failed before it got to this one, so that message is withheld with a
-        // report.
-        return requests.concerns(receiver.path())
-                ? requests.verdictOn(receiver, hasServices)
-                : Verdict.of(Evidence.rejected(hasExternalWork(), hasServices && !hasAskedActors()));
+        var deadLetter = session.deadLetters.keepUnsent(to, message);
+        withheld.add(deadLetter);
+        if (isForService || mayReverseOwnRequest) {
+            reports.add(deadLetter);
+        }
     }
 
     /**
-     * An operator has to look at a message that its receiver may pass on to a service. That holds if the step has never addressed
-     * the receiver, or has got no answer from it.
+     * A gateway or a service with an abstract type may work through actors, so a message in its place may reverse nothing. Less
+     * likely, an external step has reached an actor through a static field, or a fan-out undoes a call that was refused.
      */
-    private void withhold(GeneratedRef to, Object message) {
-        var deadLetter = session.deadLetters.keepUnsent(to, message);
-        hasWithheld = true;
-        boolean isUnanswered = requests.has(to.path(), Kind.ASKED) && Services.areProvidedTo(to.actorType());
-        if (isUnanswered || (hasExternalWork() && !requests.concerns(to.path()))) {
-            reports.add(deadLetter);
+    private void reportIfUnmatched(ActorEndpoint receiver) {
+        boolean followsExternalStep = effect == Effect.UNCERTAIN && !Services.areProvidedTo(receiver);
+        boolean bypassesGateway = isUndoMethod && !usesGateway && requests.has(Kind.UNMATCHED_CALL);
+        if (bypassesGateway || (followsExternalStep && step.hasAbstractService())) {
+            reports.unmatchedUndo(step.name(), receiver.path());
+        } else if (followsExternalStep || requests.has(receiver.path(), Kind.CALL_NOT_DONE)) {
+            SagaHazard.reportUnmatchedUndo(activation, step, receiver.path());
         }
     }
 
     /** A withheld message may have been meant for a change at another actor, and an undo may depend on a field that was rolled back. */
     private void checkOtherReceivers() {
         for (var each : requests.receivers()) {
-            if (hasWithheld && !messageCounts.containsKey(each)) {
-                throw stop("addresses an actor that the step hasn't changed, but not " + each + ", which it may have");
+            if (!withheld.isEmpty() && !messageCounts.containsKey(each)) {
+                withheld.forEach(reports::add);
             } else if (messageCounts.isEmpty() && !requests.has(each, Kind.CALL_IN_DOUBT)) {
                 SagaHazard.KEPT_CHANGE.report(
                         activation,
@@ -197,14 +203,6 @@ final class StrictUndoGuard implements UndoGuard {
                                 + ", which that step may have changed");
             }
         }
-    }
-
-    private boolean hasAskedActors() {
-        return !requests.isEmpty() && !requests.has(Kind.ONLY_CALL_IN_DOUBT) && effect == Effect.UNCERTAIN;
-    }
-
-    private boolean hasExternalWork() {
-        return step.hasRequest() || requests.has(Kind.ONLY_CALL_IN_DOUBT);
     }
 
     private IllegalStateException stop(String reason) {

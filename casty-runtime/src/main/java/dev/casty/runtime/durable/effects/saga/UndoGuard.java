@@ -13,7 +13,7 @@ sealed interface UndoGuard permits StrictUndoGuard, LenientUndoGuard {
     /** Decides about a {@code once} request. It may answer the ask itself, or throw. */
     void ask(RetryingRequest request, Ask ask);
 
-    /** Notes a call or a delivery to an actor that is not durable. Returns whether that must not lead to a change of a durable one. */
+    /** Notes a call or a delivery to an actor that is not durable. Returns whether a change of a durable one would be a guess. */
     boolean isGuess(GeneratedRef to);
 
     /** Called when the method has returned. Throws if it has an {@link #obstacle}. */

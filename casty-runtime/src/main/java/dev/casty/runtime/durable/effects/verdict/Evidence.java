@@ -10,7 +10,6 @@ package dev.casty.runtime.durable.effects.verdict;
  */
 public record Evidence(Answer answer, boolean hasUnfinishedAttempt, boolean reachesOutside, boolean hasAsked) {
     public static final Evidence HANDLED = new Evidence(Answer.HANDLED, false, false, false);
-    public static final Evidence MISSING = new Evidence(Answer.MISSING, false, false, false);
 
     /** The last word of the actor that was to do the work. */
     public enum Answer {

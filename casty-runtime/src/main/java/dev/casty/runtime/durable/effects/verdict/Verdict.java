@@ -24,11 +24,13 @@ public enum Verdict {
         };
     }
 
-    /** Returns the verdict on work that one message would reverse. That message can't be matched with one of several parts. */
+    /** Returns the verdict on work that one message would reverse. That message can't be matched with one of several effects. */
     public static Verdict ofParts(List<Verdict> parts) {
-        if (parts.stream().allMatch(NOTHING::equals)) {
-            return NOTHING;
-        }
-        return parts.size() == 1 ? parts.getFirst() : UNKNOWN;
+        var effects = parts.stream().filter(each -> each != NOTHING).toList();
+        return switch (effects.size()) {
+            case 0 -> NOTHING;
+            case 1 -> effects.getFirst();
+            default -> UNKNOWN;
+        };
     }
 }

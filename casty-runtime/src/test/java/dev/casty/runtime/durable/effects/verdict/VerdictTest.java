@@ -40,10 +40,11 @@ class VerdictTest {
         "NOTHING NOTHING, NOTHING",
         "DONE, DONE",
         "UNKNOWN, UNKNOWN",
-        "DONE NOTHING, UNKNOWN",
+        "DONE NOTHING, DONE",
+        "DONE UNKNOWN, UNKNOWN",
         "DONE DONE, UNKNOWN"
     })
-    void oneMessageMatchesOnlyASinglePart(String parts, Verdict expected) {
+    void oneMessageMatchesOnlyASingleEffect(String parts, Verdict expected) {
         var verdicts =
                 Stream.of(parts.split(" ")).filter(each -> !each.isEmpty()).map(Verdict::valueOf);
 
