@@ -21,8 +21,8 @@ import java.lang.annotation.Target;
  *
  * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have
  * an {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by
- * optional steps. A {@code StepId} or a {@link Provided} service among its parameters declares an external request,
- * which outlasts the refusal of the step's calls unless the step has {@link #trustRefusal}.
+ * optional steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's
+ * calls unless the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
  *
  * @since 0.1.0
  */
