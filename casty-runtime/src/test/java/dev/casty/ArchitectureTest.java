@@ -24,6 +24,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.casty.depth.Slow;
 import dev.casty.runtime.actor.durability.Durability;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.turn.Policy;
@@ -485,6 +486,11 @@ class ArchitectureTest {
 
         // Reactivator tests a path, and logs a failure.
         assertThat(parsers).containsOnly("OutcomeCodec", "Reactivator");
+    }
+
+    @Test
+    void onlyAClusterDecodesTheRejectionOfADelivery() {
+        assertThat(callersOf(OutcomeCodec.class, "decode")).isEmpty();
     }
 
     private static boolean calls(JavaCodeUnit code, Class<?> owner, String names) {

@@ -10,6 +10,7 @@ import dev.casty.cluster.failure.FailureTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
@@ -50,7 +51,7 @@ public record InboundReplies(
         }
         var ask = waiting.ask();
         if (ask.delivery() != null) {
-            ask.fail(FailureTrailer.read(payload, failures::read));
+            ask.fail(OutcomeCodec.decode(FailureTrailer.read(payload, failures::read)));
             return;
         }
         // Callers of an actor that is pinned to a node expect a RemoteFailure.

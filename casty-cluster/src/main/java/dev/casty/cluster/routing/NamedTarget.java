@@ -14,6 +14,7 @@ import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.PinnedActor;
 import dev.casty.cluster.shard.ShardedName;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -385,7 +386,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         switch (element) {
             case ActorCommand command -> command.onNotFound(error);
             case Barrier barrier -> barrier.reach();
-            case PendingAsk ask -> ask.fail(error::get);
+            // The lookup may have been answered by another node.
+            case PendingAsk ask -> ask.fail(ask.delivery() == null ? error::get : OutcomeCodec.decode(error::get));
             default -> deadLetter(element, String.valueOf(error.get().getMessage()));
         }
     }

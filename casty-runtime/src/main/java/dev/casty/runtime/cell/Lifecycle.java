@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.turn.Input;
 import dev.casty.runtime.actor.turn.Policy;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,7 @@ final class Lifecycle {
     }
 
     static Object create(Cell cell) throws Throwable {
-        return cell.factory().create(cell.environment().provisions());
+        return Objects.requireNonNull(cell.factory().create(cell.environment().provisions()), "instance");
     }
 
     private static @Nullable Object createUnlessDormant(Cell cell, boolean isRestart) throws Throwable {

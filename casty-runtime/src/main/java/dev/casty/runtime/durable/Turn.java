@@ -228,7 +228,7 @@ public final class Turn {
         then.forEach(effects()::hold);
         try {
             persistence.appendBookkeeping(ifCurrent(instance), writes());
-        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+        } catch (RuntimeException | Error e) { // from a codec, or from a @SaveState method
             host.failed(new ActorFailure(e, null), false);
             return;
         }
@@ -247,7 +247,7 @@ public final class Turn {
             try {
                 persistence.append(ifCurrent(instance), Intents.NONE);
                 finish();
-            } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+            } catch (RuntimeException | Error e) { // from a codec, or from a @SaveState method
                 host.failed(new ActorFailure(e, null), false);
             }
         }
@@ -264,7 +264,7 @@ public final class Turn {
         output.forEach(effects()::hold);
         try {
             append();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // The next turn finds the same change, and fails.
             effects().discard(e);
         }

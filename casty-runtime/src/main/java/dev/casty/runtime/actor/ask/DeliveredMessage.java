@@ -104,11 +104,7 @@ public final class DeliveredMessage extends RepeatedAsk {
         try {
             asked().deliver(this);
         } catch (RuntimeException e) { // the mailbox is full, or the message can't be sent to the receiver's node
-            sender.onOutcome(
-                    this,
-                    e instanceof AskException why
-                            ? OutcomeCodec.decode(why, false)
-                            : new AttemptOutcome.Failed(e, false));
+            sender.onOutcome(this, new AttemptOutcome.Failed(e, false));
         }
     }
 
@@ -266,7 +262,7 @@ public final class DeliveredMessage extends RepeatedAsk {
         }
         var failure = failure();
         if (failure != null) {
-            return OutcomeCodec.decode(withTrace(failure), isPermanent(failure));
+            return new AttemptOutcome.Failed(withTrace(failure), isPermanent(failure));
         }
         var reply = result();
         return new AttemptOutcome.Handled(

@@ -8,6 +8,8 @@ import dev.casty.NoReplyException;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaStatus;
@@ -81,8 +83,10 @@ public final class OutcomeCodec {
                 + ": it is overloaded, so retry later");
     }
 
-    /** Returns the outcome of an attempt that has ended with an exception, which may come from another node. */
-    public static AttemptOutcome decode(AskException failure, boolean isPermanent) {
+    /** Returns the rejection that the failure of a delivery stands for, or else that failure. Only one from a cluster needs this. */
+    public static AskFailure decode(AskFailure received) {
+        var failure = received.toException();
+        boolean isPermanent = received instanceof ClassifiedFailure classified && classified.isPermanent();
         var text = String.valueOf(failure.getMessage());
         int at = failure instanceof MailboxFullException ? text.lastIndexOf(PARKED) : -1;
         var ticket = at < 0 ? null : QueueTicket.parse(text.substring(at + PARKED.length()));
@@ -93,7 +97,7 @@ public final class OutcomeCodec {
             case ActorFailedException failed when text.startsWith(GIVEN_UP) -> Reason.GIVEN_UP;
             default -> !isPermanent && text.contains(UNKNOWN_MESSAGE) ? Reason.UNKNOWN_MESSAGE : null;
         };
-        return reason == null ? new AttemptOutcome.Failed(failure, isPermanent) : new Rejected(reason, failure, ticket);
+        return reason == null ? received : new Rejected(reason, failure, ticket);
     }
 
     // ---- declared refusals, which a caller of an earlier release gets as the cause of a failure

@@ -8,13 +8,14 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Rejected;
+import dev.casty.runtime.actor.host.ClassifiedFailure;
 import org.junit.jupiter.api.Test;
 
 /** Pins the texts that released nodes send and recognize. */
 class OutcomeCodecTest {
     private static void assertEncodes(Rejected rejection, Class<?> exception, String text) {
         assertThat(rejection.cause()).isInstanceOf(exception).hasMessage(text);
-        assertThat(OutcomeCodec.decode(rejection.cause(), false)).isEqualTo(rejection);
+        assertThat(OutcomeCodec.decode(rejection::cause)).isEqualTo(rejection);
     }
 
     @Test
@@ -40,8 +41,7 @@ class OutcomeCodecTest {
     void anOlderNodeThatLacksAMessageIsRecognized() {
         var failure = new ActorStoppedException("/a on b does not know the message that was sent", null);
 
-        assertThat(OutcomeCodec.decode(failure, false).isRejected(Reason.UNKNOWN_MESSAGE))
-                .isTrue();
+        assertThat(OutcomeCodec.decode(() -> failure)).isEqualTo(new Rejected(Reason.UNKNOWN_MESSAGE, failure, null));
     }
 
     @Test
@@ -49,7 +49,8 @@ class OutcomeCodecTest {
         var failure = new ActorFailedException(
                 "/a failed while handling Pay: there is no actor /b and will be repeated", new IllegalStateException());
 
-        assertThat(OutcomeCodec.decode(failure, true)).isEqualTo(new AttemptOutcome.Failed(failure, true));
+        var received = new ClassifiedFailure(() -> failure, true);
+        assertThat(OutcomeCodec.decode(received)).isSameAs(received);
     }
 
     @Test

@@ -30,12 +30,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -259,19 +257,17 @@ public final class SystemEffects {
             return Optional.of(Health.Reason.warning(STILL_HELD, since));
         }
         var effects = registry.stuck();
-        var sagas = waitingSagas.stuck();
+        var sagas = waitingSagas.byWait();
         var text = new StringJoiner("; ", "", "; the log has the cause");
         if (!effects.isEmpty()) {
             var oldest = effects.getFirst();
             text.add("stuck deliveries, replies or reminders: " + effects.size() + ". The oldest is " + oldest.message()
                     + " from " + oldest.sender() + " to " + oldest.receiver());
         }
-        sagas.stream()
-                .collect(Collectors.groupingBy(WaitingSagas::awaitedBy, TreeMap::new, Collectors.toList()))
-                .forEach((awaited, group) -> text.add("sagas that wait for " + awaited + ": " + group.size()
-                        + ". The oldest is " + group.getFirst().sender() + " at "
-                        + group.getFirst().message()));
-        return Stream.concat(effects.stream(), sagas.stream())
+        sagas.forEach((awaited, group) -> text.add("sagas that wait for " + awaited.description() + ": " + group.size()
+                + ". The oldest is " + group.getFirst().sender() + " at "
+                + group.getFirst().message()));
+        return Stream.concat(effects.stream(), sagas.values().stream().flatMap(List::stream))
                 .map(StuckEffect::age)
                 .max(Comparator.naturalOrder())
                 .map(age ->

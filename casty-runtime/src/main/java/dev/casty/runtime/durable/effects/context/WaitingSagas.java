@@ -1,5 +1,9 @@
 package dev.casty.runtime.durable.effects.context;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
@@ -7,7 +11,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The sagas on this node that can't continue by themselves. They needn't stay in memory: each reports itself again at an
@@ -16,34 +23,44 @@ import java.util.SequencedMap;
 public final class WaitingSagas {
     public static final Duration INTERVAL = Duration.ofMinutes(5);
 
-    /** The reason of a saga that needs no operator. */
-    public static final String LACKS_STEP =
-            "another running release has a step that this one lacks. Finish the rollout, or roll it back";
+    /** What a saga waits for. */
+    public enum Wait {
+        /** It needs no operator, because another release can continue it. */
+        RELEASE("a release that has their next step"),
+        OPERATOR("an operator"),
+        /** It has gone on, or has ended, in spite of a doubt. It may be waiting for something else too. */
+        CHECK("an operator to check their dead letters");
 
-    /** The reason of a saga that has gone on, or has ended, in spite of a doubt. */
-    public static final String UNSETTLED =
-            "may have left work half done. Check its dead letters, and resend or drop them";
+        private final String description;
 
-    /** Precedes the path of such a saga, which may be waiting for another reason too. */
-    private static final String UNSETTLED_KEY = "?";
+        Wait(String description) {
+            this.description = description;
+        }
+
+        String description() {
+            return description;
+        }
+    }
 
     private static final Duration GRACE = Duration.ofMinutes(1);
     private static final int MAX_LISTED = 10_000;
 
     private final Clock clock;
-    private final SequencedMap<String, Report> reports = new LinkedHashMap<>();
+    private final SequencedMap<Key, Report> reports = new LinkedHashMap<>();
 
-    private record Report(String path, String step, String reason, Instant since, long nanos) {
+    private record Key(String path, boolean isCheck) {}
+
+    private record Report(String path, Wait awaited, String step, String reason, Instant since, long nanos) {
         /** A saga that waits for a release reports itself several times a minute. */
         Duration lifetime() {
-            return reason.equals(LACKS_STEP) ? GRACE : INTERVAL.plus(GRACE);
+            return awaited == Wait.RELEASE ? GRACE : INTERVAL.plus(GRACE);
         }
 
         StuckEffect describe(Instant now) {
             return new StuckEffect(
                     path,
                     path,
-                    reason.equals(UNSETTLED) ? "a dead letter" : step.isEmpty() ? "its end" : "the step " + step,
+                    awaited == Wait.CHECK ? "a dead letter" : step.isEmpty() ? "its end" : "the step " + step,
                     0,
                     Duration.between(since, now),
                     reason);
@@ -54,51 +71,46 @@ public final class WaitingSagas {
         this.clock = clock;
     }
 
-    public synchronized void report(String path, String step, String reason, Instant since) {
-        put(path, new Report(path, step, reason, since, clock.nanoTime()));
-    }
-
-    /** Lists a saga with a dead letter that an operator has to check. Returns whether it is new here. */
-    public synchronized boolean reportUnsettled(String path, Instant since) {
-        return put(UNSETTLED_KEY + path, new Report(path, "", UNSETTLED, since, clock.nanoTime()));
-    }
-
-    public synchronized void settle(String path) {
-        reports.remove(UNSETTLED_KEY + path);
-    }
-
-    private boolean put(String key, Report report) {
-        boolean isNew = reports.putLast(key, report) == null;
+    /** Lists a saga, or renews its entry. Returns whether that is new here. */
+    public synchronized boolean report(String path, Wait awaited, String step, String reason, Instant since) {
+        var report = new Report(path, awaited, step, reason, since, clock.nanoTime());
+        boolean isNew = reports.putLast(new Key(path, awaited == Wait.CHECK), report) == null;
         if (reports.size() > MAX_LISTED) {
             reports.pollFirstEntry();
         }
         return isNew;
     }
 
+    /** Removes a saga's entry for a {@link Wait#CHECK}. */
+    public synchronized void settle(String path) {
+        reports.remove(new Key(path, true));
+    }
+
+    /** Whether a saga is listed as unable to continue. */
     public synchronized boolean contains(String path) {
-        return reports.containsKey(path);
+        return reports.containsKey(new Key(path, false));
     }
 
     public synchronized void remove(String path) {
-        reports.remove(path);
+        reports.remove(new Key(path, false));
     }
 
     /** Returns the sagas as stuck effects, oldest first. */
     synchronized List<StuckEffect> stuck() {
+        return current().map(each -> each.describe(clock.instant())).toList();
+    }
+
+    /** Like {@link #stuck}, by what they wait for. */
+    synchronized Map<Wait, List<StuckEffect>> byWait() {
+        return current()
+                .collect(groupingBy(
+                        Report::awaited, TreeMap::new, mapping(each -> each.describe(clock.instant()), toList())));
+    }
+
+    private Stream<Report> current() {
         reports.values()
                 .removeIf(each ->
                         clock.nanoTime() - each.nanos() > each.lifetime().toNanos());
-        return reports.values().stream()
-                .sorted(Comparator.comparing(Report::since))
-                .map(each -> each.describe(clock.instant()))
-                .toList();
-    }
-
-    static String awaitedBy(StuckEffect saga) {
-        return switch (saga.lastCause()) {
-            case LACKS_STEP -> "a release that has their next step";
-            case UNSETTLED -> "an operator to check their dead letters";
-            default -> "an operator";
-        };
+        return reports.values().stream().sorted(Comparator.comparing(Report::since));
     }
 }

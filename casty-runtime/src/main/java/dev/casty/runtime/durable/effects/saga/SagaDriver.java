@@ -4,6 +4,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.context.WaitingSagas;
+import dev.casty.runtime.durable.effects.context.WaitingSagas.Wait;
 import dev.casty.runtime.durable.effects.outbox.CallPeer;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class SagaDriver<R extends @Nullable Object> {
     /** The step name in the reminder with which a saga that can't continue reports itself. */
     static final String REPORT = "(report)";
+
+    private static final String LACKS_STEP =
+            "another running release has a step that this one lacks. Finish the rollout, or roll it back";
 
     /** The step name in the reminder that deletes an ended saga. */
     static final String DELETION = "";
@@ -233,11 +237,9 @@ final class SagaDriver<R extends @Nullable Object> {
             var system = session.activation.system;
             if (!system.waitingSagas().contains(plan.saga())) {
                 system.events()
-                        .warn(
-                                session.activation.type().actorClass(),
-                                plan.saga() + " waits, because " + WaitingSagas.LACKS_STEP);
+                        .warn(session.activation.type().actorClass(), plan.saga() + " waits, because " + LACKS_STEP);
             }
-            listAsStuck(WaitingSagas.LACKS_STEP);
+            listAsStuck(Wait.RELEASE, LACKS_STEP);
         }
     }
 
@@ -373,15 +375,15 @@ final class SagaDriver<R extends @Nullable Object> {
 
     /** Lists the saga as stuck, and has it reactivated to repeat that, on whichever node it is by then. */
     void report(String reason) {
-        listAsStuck(reason);
+        listAsStuck(Wait.OPERATOR, reason);
         remind(WaitingSagas.INTERVAL, REPORT);
     }
 
-    private void listAsStuck(String reason) {
+    private void listAsStuck(Wait awaited, String reason) {
         var waiting = session.activation.system.waitingSagas();
         var status = status();
         session.activation.hold(
-                DeferredEffect.of(() -> waiting.report(plan.saga(), status.step(), reason, status.since())));
+                DeferredEffect.of(() -> waiting.report(plan.saga(), awaited, status.step(), reason, status.since())));
     }
 
     private void end() throws Exception {

@@ -18,6 +18,9 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
     /** The step name in the reminder that lists the saga again, on whichever node it is by then. */
     static final String REMINDER = "(unsettled)";
 
+    private static final String UNSETTLED =
+            "may have left work half done. Check its dead letters, and resend or drop them";
+
     /** Makes a dead letter a report. */
     void add(String deadLetter) {
         session.notes.addReport(deadLetter, session.activation.wallMillis());
@@ -131,11 +134,8 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
 
     private void list(WaitingSagas waiting, Instant since) {
         var activation = session.activation;
-        if (waiting.reportUnsettled(activation.path, since)) {
-            activation
-                    .system
-                    .events()
-                    .warn(activation.type().actorClass(), activation.path + " " + WaitingSagas.UNSETTLED);
+        if (waiting.report(activation.path, WaitingSagas.Wait.CHECK, "", UNSETTLED, since)) {
+            activation.system.events().warn(activation.type().actorClass(), activation.path + " " + UNSETTLED);
         }
     }
 }
