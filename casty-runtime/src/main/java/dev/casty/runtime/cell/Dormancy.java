@@ -146,7 +146,7 @@ final class Dormancy {
             cell.reject(element);
         } else {
             reactivation.revive();
-            cell.ensureStash().putBack(element);
+            cell.ensureStash().putBackStarter(element);
             Lifecycle.activate(cell);
         }
     }

@@ -207,9 +207,16 @@ final class Passivation {
         }
     }
 
-    /** Rejects the messages that are still stashed, and the notices of the instance's watches. */
+    /**
+     * Rejects the messages that are still stashed, and the notices of the instance's watches. It also rejects an unhandled
+     * message for which this incarnation was started, because that would start new ones forever.
+     */
     private static void endInstance(Cell cell) {
         var stash = cell.ensureStash();
+        var starter = stash.takeStarter();
+        if (starter != null) {
+            cell.reject(starter);
+        }
         var unstashed = stash.takeUnstashed();
         Lifecycle.reset(cell);
         stash.takeUnstashed().forEach(cell::reject);

@@ -1,11 +1,18 @@
 package dev.casty.tests.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.OnStart;
+import dev.casty.annotation.Prefix;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.fixtures.Storage;
@@ -53,6 +60,44 @@ class KeyedLifecycleTest {
                 wallet.send(new Wallet.Add(4));
 
                 assertThat(wallet.ask(new Wallet.History())).containsExactly(2, 3, 4);
+            }
+        });
+    }
+
+    /** Refuses to exist. */
+    @Actor
+    @Durable
+    @Keyed("phantom")
+    @Prefix("Phantom")
+    static final class Phantom {
+        record Touch() {}
+
+        int touches;
+
+        Phantom(String name) {}
+
+        @OnStart
+        void start(PhantomContext ctx) {
+            ctx.deleteState();
+        }
+
+        @On
+        int touch(Touch touch) {
+            return ++touches;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = "REPLICAS") // where a message starts the actor without waiting in its cell
+    void aMessageIsRejectedIfTheIncarnationThatItHasStartedEndsWithoutIt(Storage storage) {
+        Nodes.run(storage, nodes -> {
+            for (int node = 0; node < 3; node++) {
+                var phantom = PhantomRef.of(nodes.get(node), "1");
+
+                assertThatExceptionOfType(ActorStoppedException.class)
+                        .isThrownBy(() -> phantom.ask(new Phantom.Touch()));
             }
         });
     }

@@ -35,6 +35,9 @@ public final class Stash {
 
     private @Nullable ArrayDeque<Object> unstashed;
 
+    /** The message for which the actor was started, until its turn comes. */
+    private @Nullable Object starter;
+
     public Stash(int capacity) {
         this.capacity = capacity;
     }
@@ -182,6 +185,7 @@ public final class Stash {
     }
 
     public @Nullable Object pollUnstashed() {
+        starter = null;
         if (firstIsUnstashed) {
             firstIsUnstashed = false;
             return stashed.pollFirst();
@@ -200,6 +204,19 @@ public final class Stash {
     /** Undoes {@link #pollUnstashed}. */
     public void putBack(Object element) {
         unstashed().addFirst(element);
+    }
+
+    /** Like {@link #putBack}, for the message for which the actor is being started. */
+    public void putBackStarter(Object element) {
+        putBack(element);
+        starter = element;
+    }
+
+    /** Removes and returns that message if its turn has not come, and otherwise returns null. */
+    public @Nullable Object takeStarter() {
+        var taken = starter;
+        starter = null;
+        return taken != null && removeLast(unstashed(), taken) ? taken : null;
     }
 
     private static int sizeOf(@Nullable ArrayDeque<Object> elements) {
