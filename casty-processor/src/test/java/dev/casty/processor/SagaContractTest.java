@@ -34,7 +34,7 @@ class SagaContractTest {
             Till(int number) {}
             @On void pay(Pay pay) {}
         }
-        class Bank { static long pay() { return 1; } }
+        class Bank { static long pay() { return 1; } static void use(Ledger ledger) {} }
         record Client(String url) { void pay() {} long rate() { return 1; } }
         record Route(List<TillRef> tills) {}
         interface Ledger { void debit(); }
@@ -162,13 +162,14 @@ class SagaContractTest {
     @CsvSource(delimiter = '|', textBlock = """
         true  | client.pay();              | @Provided Client client | client.pay();
         true  | long id = client.rate();   | @Provided Client client | client.pay();
+        true  | Bank.use(ledger);          | @Provided Ledger ledger | Bank.use(ledger);
         false | long rate = client.rate(); | @Provided Client client | long rate = client.rate();
         false | client.pay();              | SaleContext ctx         | ctx.call(TillRef.of(ctx, 1), new Till.Pay(-1));
         """)
     void aRequestBesideCallsIsReportedIfItsUndoMethodSeemsToReverseIt(
             boolean isReported, String use, String parameter, String undo) {
         var members = """
-            @Step(undo = "refund") void a(SaleContext ctx, @Provided Client client) {
+            @Step(undo = "refund") void a(SaleContext ctx, @Provided Client client, @Provided Ledger ledger) {
                 %s
                 ctx.call(TillRef.of(ctx, 1), new Till.Pay(1));
             }

@@ -188,14 +188,17 @@ public record SagaModel(
                     || !(contract.takesService() || effects.has(Trait.USES_SERVICE))) {
                 return false;
             } else if (undo == null) {
-                return !isOptional && effects.has(Trait.DISCARDS_SERVICE_RESULT);
+                return !isOptional && effects.has(Trait.MAY_MAKE_REQUEST);
             }
-            boolean undoesMoreThanCalls = undoEffects.has(Trait.USES_SERVICE)
-                    || undoEffects.has(Trait.DISCARDS_SERVICE_RESULT)
+            boolean addressesOthers = undoEffects.receivers().isEmpty()
+                    ? undoEffects.has(Trait.MESSAGES_ACTORS)
+                    : !effects.receivers().containsAll(undoEffects.receivers());
+            boolean undoesMoreThanCalls = addressesOthers
                     || undoEffects.has(Trait.ASKS)
-                    || !effects.receivers().containsAll(undoEffects.receivers());
+                    || undoEffects.has(Trait.USES_SERVICE)
+                    || undoEffects.has(Trait.MAY_MAKE_REQUEST);
             return undoesMoreThanCalls
-                    && (effects.has(Trait.DISCARDS_SERVICE_RESULT) || undoEffects.has(Trait.DISCARDS_SERVICE_RESULT));
+                    && (effects.has(Trait.MAY_MAKE_REQUEST) || undoEffects.has(Trait.MAY_MAKE_REQUEST));
         }
 
         public boolean sharesConditionWith(Step other) {

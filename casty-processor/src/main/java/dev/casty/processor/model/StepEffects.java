@@ -41,8 +41,8 @@ public record StepEffects(
         /** Its only request is an idempotent transaction. */
         RUNS_ONLY_A_TRANSACTION,
         USES_SERVICE,
-        /** It calls a service only for the effect, so that the call is no lookup. */
-        DISCARDS_SERVICE_RESULT,
+        /** Its use of a service is not visibly a lookup. */
+        MAY_MAKE_REQUEST,
         TAKES_ID,
         LOOPS_OVER_SERVICE,
         /** An attempt can end with a refusal. */

@@ -116,7 +116,7 @@ public final class EffectsReader {
         add(traits, Trait.HAS_EFFECT, takesContext || takesId(step) || takesService);
         add(traits, Trait.MESSAGES_ACTORS, takesContext);
         add(traits, Trait.USES_SERVICE, takesService);
-        add(traits, Trait.DISCARDS_SERVICE_RESULT, takesService);
+        add(traits, Trait.MAY_MAKE_REQUEST, takesService);
         add(traits, Trait.TAKES_ID, takesId(step));
         var reach = Reach.of(takesContext, takesId(step) || takesService || !injected.isEmpty());
         return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of(), List.of());
@@ -165,7 +165,7 @@ public final class EffectsReader {
                         .flatMap(send -> ref(send).flatMap(receivers::actorOf).stream())
                         .anyMatch(actor -> Annotations.has(actor, KnownTypes.DURABLE)));
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
-        add(traits, Trait.DISCARDS_SERVICE_RESULT, any(methods, MethodEffects::discardsServiceResult));
+        add(traits, Trait.MAY_MAKE_REQUEST, any(methods, MethodEffects::mayMakeRequest));
         add(traits, Trait.TAKES_ID, takesId(step));
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);
         add(traits, Trait.REFUSES, refusals.canRefuse(step, code, services, asks != Count.NEVER));

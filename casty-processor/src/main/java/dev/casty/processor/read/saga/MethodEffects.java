@@ -204,17 +204,18 @@ final class MethodEffects {
                         .isPresent();
     }
 
-    /** Returns whether a call of a service is a statement of its own. */
-    boolean discardsServiceResult() {
-        return words().filter(at -> isService(at) || dependencies.contains(body.at(at)))
-                .anyMatch(at -> startsStatement(SagaSource.isOwnMember(body, at) ? at - 2 : at)
-                        && body.is(at + 1, ".")
-                        && body.is(at + 3, "(")
-                        && body.is(body.after(at + 3), ";"));
+    /** Returns whether it ignores the result of a service, or passes a service to code that can't be read. */
+    boolean mayMakeRequest() {
+        return words().anyMatch(at -> body.is(at + 1, ".")
+                ? (isService(at) || dependencies.contains(body.at(at))) && isCallStatement(at)
+                : isService(at) && escapes(at));
     }
 
-    private boolean startsStatement(int at) {
-        return at == 0 || body.is(at - 1, ";", "{", "}", ")", "else");
+    private boolean isCallStatement(int receiver) {
+        int start = SagaSource.isOwnMember(body, receiver) ? receiver - 2 : receiver;
+        return (start == 0 || body.is(start - 1, ";", "{", "}", ")", "else"))
+                && body.is(receiver + 3, "(")
+                && body.is(body.after(receiver + 3), ";");
     }
 
     Stream<VariableElement> injectedFields() {
@@ -275,8 +276,8 @@ final class MethodEffects {
                                 .isPresent());
     }
 
-    private boolean escapes(int context) {
-        int callee = enclosingBracket(context) - 1;
+    private boolean escapes(int argument) {
+        int callee = enclosingBracket(argument) - 1;
         boolean createsRef = body.is(callee - 1, ".") && body.at(callee - 2).endsWith("Ref");
         return !createsRef && !(startsName(callee) && source.hasMethod(body.at(callee)));
     }

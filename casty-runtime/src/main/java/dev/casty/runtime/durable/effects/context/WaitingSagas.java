@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class WaitingSagas {
     public static final Duration INTERVAL = Duration.ofMinutes(5);
 
-    /** What a saga waits for. */
+    /** The reasons for which a saga is listed. */
     public enum Wait {
         /** It needs no operator, because another release can continue it. */
         RELEASE("a release that has their next step"),
@@ -100,7 +100,7 @@ public final class WaitingSagas {
         return current().map(each -> each.describe(clock.instant())).toList();
     }
 
-    /** Like {@link #stuck}, by what they wait for. */
+    /** Like {@link #stuck}, grouped by reason. */
     synchronized Map<Wait, List<StuckEffect>> byWait() {
         return current()
                 .collect(groupingBy(

@@ -50,7 +50,7 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
         add(
                 "doesn't undo " + step
                         + ", whose calls were refused, although that step may have made a request to a service",
-                "Reverse that request by hand");
+                "Reverse that request by hand, or declare trustRefusal = true if it is a lookup");
     }
 
     /** Reports a message of an undo method that was sent, although the step may not have done what it reverses. */
