@@ -189,6 +189,7 @@ class RouteTest {
                 new Class<?>[] {PendingAsk.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "isDone" -> !failures.isEmpty();
+                    case "delivery" -> null;
                     case "fail" -> failures.add(((AskFailure) arguments[0]).toException());
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
