@@ -60,7 +60,7 @@ public @interface Step {
     /**
      * Whether a refusal of this step proves that no attempt has taken effect, as when a service declines its
      * {@code StepId} and would have repeated an earlier success. Otherwise, an attempt that failed or was cut off
-     * before the refusal may have taken effect.
+     * before the refusal may have taken effect. It also declares that a refusing receiver leaves no {@code once} ask to reverse.
      */
     boolean trustRefusal() default false;
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorContext;
 import dev.casty.saga.GetStatus;
-import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.tests.strict.Account.Change;
@@ -66,7 +65,7 @@ class DoubtfulCallTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void aCallWhoseDurableReceiverHasAskedIsUnknown(boolean refuses, boolean crashes) {
+    void aRejectedCallWhoseDurableReceiverHasAskedIsReported(boolean refuses, boolean crashes) {
         Deployment.everywhere(on -> {
             callPayroll(on);
             on.script().isMailDown = crashes || !refuses;
@@ -84,8 +83,25 @@ class DoubtfulCallTest {
                 on.crash().run();
             }
 
-            assertThat(settle(on).needsOperator()).isTrue();
+            assertThat(settle(on).phase()).isEqualTo(Phase.UNDONE);
             assertThat(on.gainOf("ada")).isEqualTo(100);
+            on.crash().run();
+            assertIsReported(on);
+        });
+    }
+
+    @Test
+    void aReceiverThatReversesItsAskAndRefusesNeedsNoOperator() {
+        Deployment.everywhere(on -> {
+            callPayroll(on);
+            on.script().payroll = ctx -> {
+                AccountRef.of(ctx, "ada").once("hold").ask(new Change(-100));
+                AccountRef.of(ctx, "ada").once("release").ask(new Change(100));
+                throw new IllegalArgumentException("too late");
+            };
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.gainOf("ada")).isZero();
         });
     }
 
@@ -157,14 +173,15 @@ class DoubtfulCallTest {
     }
 
     @Test
-    void aGatewayThatRefusesAfterAChangeIsUnknown() {
+    void aGatewayThatRefusesAfterAChangeIsReported() {
         Deployment.everywhere(on -> {
             on.script().last = ctx -> ctx.call(ClerkRef.of(ctx, "cy"), new Clerk.Run());
             on.script().lastUndo = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(100));
             on.script().errand = ctx -> List.of("ada", "closed").forEach(each -> change(ctx, each, -100));
 
-            assertThat(run(on).needsOperator()).isTrue();
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
             assertThat(on.gainOf("ada")).isEqualTo(-100);
+            assertIsReported(on);
         });
     }
 
@@ -258,6 +275,19 @@ class DoubtfulCallTest {
         });
     }
 
+    @Test
+    void aRefundThatDependsOnARolledBackRecordIsReported() {
+        Deployment.everywhere(on -> {
+            chargeInDoubt(on, Charge.FAILED_ASK);
+            on.script().undo =
+                    (ctx, id) -> ctx.deliverTo(PaymentRef.of(ctx, "bob")).send(new Payment.RefundIfRecorded());
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.script().charges).containsExactly("bob");
+            assertIsReported(on);
+        });
+    }
+
     enum Guess {
         OWN_FIELD,
         SEND,
@@ -336,7 +366,7 @@ class DoubtfulCallTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anAskThatIsRefusedAfterItsReceiversOwnAskWaitsAndKeepsItsId(boolean crashes) {
+    void anAskThatIsRefusedAfterItsReceiversOwnAskIsReported(boolean crashes) {
         Deployment.everywhere(on -> {
             on.script().payroll = ctx -> {
                 AccountRef.of(ctx, "ada").once(ctx.requestId().orElseThrow()).ask(new Change(100));
@@ -344,20 +374,18 @@ class DoubtfulCallTest {
             };
             on.script().step = (ctx, id) -> PayrollRef.of(ctx, "shop").once(id).ask(new Payroll.Pay());
             on.script().undo = (ctx, id) -> ctx.call(PayrollRef.of(ctx, "shop"), new Payroll.Pay());
-            assertThat(run(on).needsOperator()).isTrue();
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
             if (crashes) {
                 on.crash().run();
             }
 
-            sale(on).ask(Resolve.retry("pay"));
-
-            assertThat(settle(on).needsOperator()).isTrue();
             assertThat(on.gainOf("ada")).isEqualTo(100);
+            assertIsReported(on);
         });
     }
 
     @Test
-    void anAskWhoseReceiverHasAskedBeforeItFailedIsUnknown() {
+    void anAskWhoseReceiverHasAskedBeforeItFailedIsReported() {
         Deployment.everywhere(on -> {
             on.script().isMailDown = true;
             on.script().payroll = ctx -> {
@@ -367,7 +395,8 @@ class DoubtfulCallTest {
             on.script().step = (ctx, id) -> PayrollRef.of(ctx, "shop").once(id).ask(new Payroll.Pay());
             on.script().undo = (ctx, id) -> ctx.call(PayrollRef.of(ctx, "shop"), new Payroll.Pay());
 
-            assertThat(run(on).needsOperator()).isTrue();
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertIsReported(on);
         });
     }
 }

@@ -15,6 +15,8 @@ final class Payment {
 
     record Refund() {}
 
+    record RefundIfRecorded() {}
+
     record Voucher() {}
 
     record GetVouchers() {}
@@ -37,6 +39,17 @@ final class Payment {
     void refund(Refund order, PaymentContext ctx) {
         cards.charges.remove(customer);
         cards.afterRefund.accept(ctx);
+    }
+
+    @On
+    void refundIfRecorded(RefundIfRecorded order) {
+        if (hasRecord()) {
+            cards.charges.remove(customer);
+        }
+    }
+
+    private boolean hasRecord() {
+        return vouchers > 0;
     }
 
     @On

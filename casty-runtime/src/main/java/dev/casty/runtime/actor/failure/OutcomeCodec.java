@@ -149,6 +149,9 @@ public final class OutcomeCodec {
         }
     }
 
+    /** Answers the lookup of a {@code once} request that has left its receiver unchanged, but has led to another. */
+    public static final String REJECTED_AFTER_REQUEST = "it was rejected" + Trace.ONCE_REQUEST.suffix;
+
     public static AskException withTrace(AskException failure, Trace trace) {
         return failure instanceof ActorFailedException && failure.getCause() != null
                 ? new ActorFailedException(failure.getMessage() + trace.suffix, failure.getCause())

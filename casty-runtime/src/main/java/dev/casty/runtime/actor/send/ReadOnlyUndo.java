@@ -7,6 +7,8 @@ import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
+import dev.casty.runtime.classfile.escape.FieldReads;
+import dev.casty.spi.ActorType;
 
 /**
  * Lets a message of a saga's undo reach the outside world through a durable actor that its step hasn't changed. An undo has to cope with
@@ -31,6 +33,15 @@ public final class ReadOnlyUndo {
             return false; // a refusal, a failure or a rejected change
         }
         return ReadOnlyRule.awaitViolation(saga, turn, true) == null;
+    }
+
+    /** Whether the outcome of such a message may depend on stored fields. They lack whatever the step's rolled-back attempts have recorded. */
+    public static boolean mayReadState(ActorType<?, ?> receiver, Object message) {
+        var type = receiver.standsFor();
+        var state = type.state();
+        int number = type.handlers().numberOf(message);
+        var handler = number < 0 ? "" : type.handlers().handlerOf(number).replaceFirst("\\(.*", "");
+        return state == null || FieldReads.mayReadStoredField(type.actorClass(), state.getClass(), handler);
     }
 
     /**

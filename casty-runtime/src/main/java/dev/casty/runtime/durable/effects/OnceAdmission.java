@@ -133,7 +133,7 @@ final class OnceAdmission {
         } else {
             // A failed attempt may have changed other actors.
             boolean hasAsked = new AskNotes(activation.parts, AskNotes.scopeOfRequest(tag.name())).hasAsked();
-            var reply = hasAsked ? UNKNOWN : StoredReply.UNCHANGED;
+            var reply = hasAsked ? StoredReply.refused("").afterRequest() : StoredReply.UNCHANGED;
             receiver.store(Request.ofId(tag.name(), expiry.retentionEndMillis(), Fingerprint.ofType(""), reply));
             expiry.schedule();
             activation.writeRefusal(attempt.replyEffect(hasChanged(reply)));
@@ -145,7 +145,7 @@ final class OnceAdmission {
             case DONE -> !reply.isUnchanged();
             case REFUSED ->
                 reply.isRefusalAfterRequest()
-                        ? receiver.noReply(CallSignal.FENCE, "it has made a request of its own")
+                        ? receiver.noReply(CallSignal.FENCE, OutcomeCodec.REJECTED_AFTER_REQUEST)
                         : false;
             case PENDING -> RequestStatus.PENDING;
             case NO_REPLY -> receiver.noReply(CallSignal.FENCE, "the outcome of the request is no longer stored");

@@ -45,7 +45,7 @@ public record AskNotes(StateParts parts, String scope) {
         }
 
         public static Note ofCall(String receiver, Kind kind) {
-            return new Note(receiver, kind == Kind.CALL_IN_DOUBT ? NO_ID : "", 0, kind);
+            return new Note(receiver, "", 0, kind);
         }
 
         public boolean mayHaveChanged() {
@@ -80,8 +80,7 @@ public record AskNotes(StateParts parts, String scope) {
         EXTERNAL_CALL_IN_DOUBT(false),
         /** The same if it is the only call of its step, or has led to a {@code once} ask. No message to a durable actor can be matched with it. */
         UNMATCHED_CALL(false),
-        /** A call with an unknown result, which may have changed any actor. */
-        CALL_IN_DOUBT(true),
+
         /** Says of the requests to an actor with a service that its handler has answered one. */
         ANSWERED(false);
 

@@ -73,7 +73,9 @@ class CarelessProgramsTest {
         if (trial.details().contains("is not retried until")) {
             return "a parked rejection";
         }
-        return trial.program() instanceof SagaProgram saga ? saga.causeOfDoubt(trial.step()) : "";
+        return trial.program() instanceof SagaProgram saga && saga.outlastsTimeoutOf(trial.step())
+                ? "a call at the point of no return whose receiver has made a once ask"
+                : "";
     }
 
     @ParameterizedTest

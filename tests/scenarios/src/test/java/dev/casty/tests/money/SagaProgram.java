@@ -34,6 +34,7 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
     private static final List<Transfer> INDIRECT = List.of(
             Transfer.TELLER_CALL,
             Transfer.TELLER_ASK,
+            Transfer.BOOKKEEPER_ASK,
             Transfer.CASHIER_CALL,
             Transfer.CASHIER_ASK,
             Transfer.BROKER_CALL,
@@ -85,13 +86,9 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
                                             && !each.followsRequest()));
         }
 
-        /** Returns why a failure may leave its outcome unknown, or an empty string. */
-        String causeOfDoubt() {
-            var transfers = legs.stream().map(Leg::transfer).toList();
-            if (transfers.contains(Transfer.BROKER_CALL) || transfers.contains(Transfer.GATEWAY_CALL)) {
-                return "a call whose receiver makes a once ask";
-            }
-            return transfers.contains(Transfer.BROKER_ASK) ? "a once ask whose receiver makes another" : "";
+        /** Whether the saga keeps retrying one of its calls, which its receiver has done in part, in place of a withdrawal. */
+        boolean outlastsItsTimeout() {
+            return kind != Kind.UNDOABLE && legs.stream().anyMatch(each -> each.transfer() == Transfer.BROKER_CALL);
         }
     }
 
@@ -145,13 +142,8 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
         return steps.stream().allMatch(Step::hasDocumentedShape);
     }
 
-    /** Returns the cause of doubt of the step with this name. */
-    String causeOfDoubt(String step) {
-        return steps.stream()
-                .filter(each -> each.name().equals(step))
-                .map(Step::causeOfDoubt)
-                .findFirst()
-                .orElse("");
+    boolean outlastsTimeoutOf(String step) {
+        return steps.stream().anyMatch(each -> each.name().equals(step) && each.outlastsItsTimeout());
     }
 
     boolean lacksUndo() {
@@ -242,8 +234,10 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
 
         private Transfer reversalOf(Transfer transfer) {
             if (transfer.isBookedByBank()) {
-                boolean isDirect =
-                        transfer == Transfer.PROVIDED_BANK || transfer == Transfer.RECORD_BANK || dice.oneIn(2);
+                boolean isDirect = transfer == Transfer.BOOKKEEPER_ASK
+                        || transfer == Transfer.PROVIDED_BANK
+                        || transfer == Transfer.RECORD_BANK
+                        || dice.oneIn(2);
                 return isDirect ? transfer : dice.oneOf(List.of(Transfer.TELLER_CALL, Transfer.TELLER_DELIVERY));
             } else if (transfer != Transfer.LEDGER && dice.oneIn(2)) {
                 return transfer;

@@ -45,7 +45,17 @@ final class Sources {
         HandlerWriter.write(handlers, form, this);
         add("Office", template("Office"));
         add("GeneratedClient", template("GeneratedClient").formatted(cases));
-        List.of("Account", "Agent", "Broker", "Cashier", "Gateway", "Helper", "Payout", "Teller", "Worker")
+        List.of(
+                        "Account",
+                        "Agent",
+                        "Bookkeeper",
+                        "Broker",
+                        "Cashier",
+                        "Gateway",
+                        "Helper",
+                        "Payout",
+                        "Teller",
+                        "Worker")
                 .forEach(each -> addToLibrary(each, template(each)));
         addToLibrary("Approval", "record Approval() {}");
     }

@@ -25,6 +25,8 @@ enum Transfer {
     TELLER_CALL("ctx.call(TellerRef.of(ctx, $name), $change);"),
     TELLER_ASK("TellerRef.of(ctx, $name).once($id).ask($change);"),
     TELLER_DELIVERY("ctx.deliverTo(TellerRef.of(ctx, $name)).send($change);"),
+    /** Like a teller, but the receiver refunds only a payment that it has recorded. */
+    BOOKKEEPER_ASK("BookkeeperRef.of(ctx, $name).once($id).ask($change);"),
     /** The durable receiver has no service, but asks an actor that has one. */
     CASHIER_CALL("ctx.call(CashierRef.of(ctx, $name), $change);"),
     CASHIER_ASK("CashierRef.of(ctx, $name).once($id).ask($change);"),
@@ -65,7 +67,7 @@ enum Transfer {
 
     /** Returns whether the money is in the bank's books, and not in an account's. */
     boolean isBookedByBank() {
-        return isExternal() || template.contains("Teller") || template.contains("Cashier");
+        return isExternal() || template.contains("Teller") || template.contains("Cashier") || this == BOOKKEEPER_ASK;
     }
 
     /** Returns whether a request precedes the change, and another one follows it. */

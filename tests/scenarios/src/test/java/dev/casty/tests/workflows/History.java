@@ -33,7 +33,7 @@ final class History {
 
     boolean hasAcceptedCancel;
 
-    /** Whether an earlier run under the same key may have left a report, which nobody settles. */
+    /** Whether an earlier run under the same key may have left an unsettled report. */
     boolean inheritsReport;
 
     private final Supplier<Duration> clock;

@@ -58,22 +58,20 @@ public record CallEvidence(Activation activation) {
 
     /** Returns the verdict on a call that has an outcome, by the rules of the saga's defaults. */
     Verdict verdictOn(Call call, Object message) {
-        return Verdict.of(of(call, message, waitsInDoubt()));
+        return Verdict.of(of(call, message));
     }
 
-    /** Whether a withdrawal that its durable receiver confirms would leave a pending call unknown. */
+    /** Whether withdrawing a pending call from its durable receiver may leave work behind. */
     boolean doubtsWithdrawal(Call call) {
-        return Verdict.of(rejected(call, waitsInDoubt())) == Verdict.UNKNOWN;
+        return Verdict.of(rejected(call)) == Verdict.UNKNOWN || (waitsInDoubt() && hasAsked(call));
     }
 
-    /** Whether the receiver has made a {@code once} ask for the call that wasn't refused. */
+    /**
+     * Whether the receiver has made a {@code once} ask for the call that wasn't refused. That doesn't change the verdict, because the
+     * ask may be a read or a log entry, or the receiver may have reversed it.
+     */
     public boolean hasAsked(Call call) {
         return notes().has(call.id(), CallFact.ASKED);
-    }
-
-    /** Whether such an ask is the only reason to doubt that a call was rejected without an effect. */
-    public boolean isInDoubtOnlyForAsk(Call call, Object message) {
-        return hasAsked(call) && Verdict.of(of(call, message, false)) == Verdict.NOTHING;
     }
 
     /**
@@ -91,27 +89,22 @@ public record CallEvidence(Activation activation) {
         return Policy.of(activation.type()).waitsInDoubt();
     }
 
-    /** Versions 1 and 2 of the defaults doubt only the attempts of a receiver that is not durable. */
-    private Evidence of(Call call, Object message, boolean waitsInDoubt) {
+    private Evidence of(Call call, Object message) {
         var reply = call.reply();
         var answer = switch (reply.state()) {
             case DONE -> Answer.HANDLED;
             // The other saga may have completed, and have been deleted since.
             case REFUSED ->
-                waitsInDoubt && OutcomeCodec.isExpiredResult(message, reply.reason())
+                waitsInDoubt() && OutcomeCodec.isExpiredResult(message, reply.reason())
                         ? Answer.MISSING
                         : Answer.REJECTED;
             case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
         };
-        return answer == Answer.REJECTED ? rejected(call, waitsInDoubt) : new Evidence(answer, false, false, false);
+        return answer == Answer.REJECTED ? rejected(call) : new Evidence(answer, false, false);
     }
 
-    private Evidence rejected(Call call, boolean waitsInDoubt) {
+    private Evidence rejected(Call call) {
         boolean isExternal = notes().has(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
-        return new Evidence(
-                Answer.REJECTED,
-                isExternal || notes().has(call.id(), CallFact.ATTEMPT_UNFINISHED),
-                isExternal,
-                waitsInDoubt && hasAsked(call));
+        return Evidence.rejected(isExternal || notes().has(call.id(), CallFact.ATTEMPT_UNFINISHED), isExternal);
     }
 }

@@ -80,37 +80,28 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
                     requests.callEnded(receiver.path(), Kind.FAILED_OUTSIDE);
                 }
             }
-            reportIfDoubtful(receiver.path(), isExpired, evidence.hasAsked(call));
-            if (mayHaveUsedService) {
+            if (isExpired) {
+                SagaHazard.EXPIRED_RESULT.report(
+                        session.activation,
+                        "has taken the missing result of another saga for a refusal, although that may have completed");
+            } else if (mayHaveUsedService) {
                 driver.reports.receiverMayHaveUsedService(receiver.path());
+            }
+            boolean isTrusted = call.reply().state() == StoredReply.State.REFUSED
+                    && driver.machine().current().trustsRefusal();
+            if (evidence.hasAsked(call) && !isTrusted) {
+                driver.reports.receiverHasAsked(receiver.path());
             }
         } else if (isExpired && session.waitsInDoubt()) {
             session.notes.setExpiredResult(true);
         } else if (session.waitsInDoubt() && !state.work().isUndo()) {
-            if (evidence.isInDoubtOnlyForAsk(call, message.call())) {
-                requests.callEnded(receiver.path(), Kind.CALL_IN_DOUBT);
-            } else if (evidence.hasAsked(call)
-                    || !receiver.actorType().standsFor().durable()) {
+            if (evidence.hasAsked(call) || !receiver.actorType().standsFor().durable()) {
                 boolean isOnlyRequest = state.work().calls() + returned.calls() == 1
                         && requests.receivers().isEmpty();
                 requests.callEnded(
                         receiver.path(),
                         isOnlyRequest || evidence.hasAsked(call) ? Kind.UNMATCHED_CALL : Kind.EXTERNAL_CALL_IN_DOUBT);
             }
-        }
-    }
-
-    /** Reports a refusal that only versions 1 and 2 of the defaults believe. */
-    private void reportIfDoubtful(String receiver, boolean isExpired, boolean hasAsked) {
-        if (isExpired) {
-            SagaHazard.EXPIRED_RESULT.report(
-                    session.activation,
-                    "has taken the missing result of another saga for a refusal, although that may have completed");
-        } else if (hasAsked) {
-            SagaHazard.DOUBTFUL_REJECTION.report(
-                    session.activation,
-                    "has taken a refused or withdrawn call for one without an effect, although " + receiver
-                            + " has made a once request for it");
         }
     }
 
@@ -128,6 +119,8 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
         }
         if (isOutside && verdictOf(message) != Verdict.NOTHING) {
             noteOutsideEffect(call, isAwaited);
+        } else if (isOutside && new CallEvidence(session.activation).hasAsked(call)) {
+            driver.reports.receiverHasAsked(receiverOf(call).path());
         }
         session.notes.callEnded(message.id());
         var failure = refusal != null

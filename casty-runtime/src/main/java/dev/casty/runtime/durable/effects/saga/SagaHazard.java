@@ -16,7 +16,8 @@ enum SagaHazard {
     HELD_UNDO("Resend or drop it, and make each change with ctx.call(...) in a step of its own"),
     OUTSIDE_OF_STEPS("Check the receiver, and move that work into a step with an undo method"),
     PLAIN_SEND("Check that actor, and send the message with ctx.call(...)"),
-    DOUBTFUL_REJECTION("Check that actor. With version 3 of the defaults, the result of such a call is unknown"),
+    DOUBTFUL_REJECTION(
+            "Check the actor that it has asked, and make each change with ctx.call(...) in a step of its own"),
     RELAYED_REQUEST("Check that service, and have the step itself make the request, with its StepId"),
     EXPIRED_RESULT(
             "Check the other saga, and ask for its result earlier or extend its @RequestRetention. With version 3 of"

@@ -45,6 +45,27 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
         }
     }
 
+    /** Reports a request that counts as having had no effect, although its receiver's rollback hasn't reached another actor. */
+    void receiverHasAsked(String receiver) {
+        var occurrence = "has taken a refused or withdrawn request for one without an effect, although " + receiver
+                + " has made a once request for it";
+        if (session.waitsInDoubt()) {
+            add(
+                    occurrence,
+                    "Reverse that by hand, or declare trustRefusal = true if a refusal leaves nothing to reverse");
+        } else {
+            SagaHazard.DOUBTFUL_REJECTION.report(session.activation, occurrence);
+        }
+    }
+
+    /** Reports a message of an undo method that was handled, by a receiver whose state lacks the step's work. */
+    void undoMayHaveMissedWork(String step, String receiver) {
+        add(
+                "has undone " + step + " with a message to " + receiver
+                        + ", whose handler reads stored fields that have no record of that step",
+                "Check that the work at its service is reversed");
+    }
+
     /** Reports a step that counts as having had no effect, although it seems to have made a request besides its calls. */
     void undeclaredRequest(String step) {
         add(

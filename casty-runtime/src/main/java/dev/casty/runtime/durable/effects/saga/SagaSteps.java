@@ -214,6 +214,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             }
             reportKept(change);
         }
+        if (!driver.machine().current().trustsRefusal()) {
+            requests.relays().forEach(driver.reports::receiverHasAsked);
+        }
         requests.receiverOfOrder().ifPresent(each -> reportKept("has had " + each + " use its service"));
         if (driver.state().work().calls() > 0 && driver.machine().current().hasUndeclaredRequest()) {
             driver.reports.undeclaredRequest(driver.state().step());

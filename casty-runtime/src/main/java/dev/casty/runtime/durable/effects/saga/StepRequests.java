@@ -4,6 +4,7 @@ import dev.casty.AskException;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
@@ -24,9 +25,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,8 @@ final class StepRequests {
     private final List<GeneratedRef> delivered = new ArrayList<>();
     /** This attempt's requests without a reply to actors with a service. They can only be orders. */
     private final List<RetryingRequest> orders = new ArrayList<>();
+
+    private final Set<String> relays = new LinkedHashSet<>();
 
     private @Nullable OnceAsks attempt;
 
@@ -153,6 +158,11 @@ final class StepRequests {
                 .findFirst();
     }
 
+    /** Returns the receivers that, as the lookups so far show, have rejected a request after making one of their own. */
+    Set<String> relays() {
+        return relays;
+    }
+
     /** Returns the paths of the actors that the step may have changed. */
     List<String> receivers() {
         return notes.all().stream()
@@ -173,7 +183,7 @@ final class StepRequests {
         return notesOf(receiver.path())
                 .filter(each -> each.kind() != Kind.ANSWERED)
                 .filter(each -> !isCommitted || each.kind() != Kind.ROLLED_BACK)
-                .map(each -> Verdict.of(new Evidence(answerTo(each, receiver), false, false, false)))
+                .map(each -> Verdict.of(new Evidence(answerTo(each, receiver), false, false)))
                 .toList();
     }
 
@@ -182,7 +192,7 @@ final class StepRequests {
             case ASKED, FAILED, FAILED_OUTSIDE -> lookUp(receiver, note);
             case UNHANDLED, REFUSED, REFUSED_LATE, ROLLED_BACK, CALL_NOT_DONE, ANSWERED -> Evidence.Answer.REJECTED;
             case DELIVERED -> Evidence.Answer.HANDLED;
-            case EXTERNAL_CALL_IN_DOUBT, UNMATCHED_CALL, CALL_IN_DOUBT -> Evidence.Answer.MISSING;
+            case EXTERNAL_CALL_IN_DOUBT, UNMATCHED_CALL -> Evidence.Answer.MISSING;
         };
     }
 
@@ -236,8 +246,13 @@ final class StepRequests {
             request.deliver(ask);
             return Boolean.FALSE.equals(ask.await()) ? Evidence.Answer.REJECTED : Evidence.Answer.HANDLED;
         } catch (AskException e) {
-            if (RetryingRequest.isTemporary(e) && Policy.of(activation.type()).waitsInDoubt()) {
+            if (!Policy.of(activation.type()).waitsInDoubt()) {
+                return Evidence.Answer.MISSING;
+            } else if (RetryingRequest.isTemporary(e)) {
                 throw e;
+            } else if (OutcomeCodec.traceIn(e) == OutcomeCodec.Trace.ONCE_REQUEST) {
+                relays.add(receiver.path());
+                return Evidence.Answer.REJECTED;
             }
             return Evidence.Answer.MISSING;
         }

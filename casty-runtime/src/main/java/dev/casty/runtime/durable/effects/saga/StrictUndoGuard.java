@@ -70,7 +70,7 @@ final class StrictUndoGuard implements UndoGuard {
     }
 
     private boolean isInDoubt() {
-        return effect == Effect.UNCERTAIN || requests.has(Kind.CALL_IN_DOUBT);
+        return effect == Effect.UNCERTAIN;
     }
 
     /** Whether the step can only have changed the outside world, so that its whole undo is about that. */
@@ -138,6 +138,7 @@ final class StrictUndoGuard implements UndoGuard {
             }
         }
         unchecked.forEach(this::reportIfUnmatched);
+        requests.relays().forEach(reports::receiverHasAsked);
         if (isInDoubt() && isUndoMethod) {
             checkOtherReceivers();
         }
@@ -146,8 +147,7 @@ final class StrictUndoGuard implements UndoGuard {
     /** Returns whether one message reverses the step's work at an actor, or false if there is none. Stops the undo if that is unknown. */
     private boolean isDone(ActorEndpoint receiver) {
         var path = receiver.path();
-        // The receiver of a call in doubt may have changed any actor.
-        var parts = requests.has(Kind.CALL_IN_DOUBT) ? List.of(Verdict.UNKNOWN) : requests.verdictsOn(receiver);
+        var parts = requests.verdictsOn(receiver);
         var verdict = Verdict.ofParts(parts);
         if (verdict == Verdict.NOTHING) {
             return false;
@@ -168,6 +168,9 @@ final class StrictUndoGuard implements UndoGuard {
         boolean isForService =
                 requests.mayHaveUsedService(receiver) || (mayReverseOwnRequest && Services.areProvidedTo(receiver));
         if (isForService && ReadOnlyUndo.succeeds(activation.turn.actor(), receiver, message)) {
+            if (requests.mayHaveUsedService(receiver) && ReadOnlyUndo.mayReadState(to.actorType(), message)) {
+                reports.undoMayHaveMissedWork(step.name(), to.path());
+            }
             return;
         }
         var deadLetter = session.deadLetters.keepUnsent(to, message);
@@ -196,7 +199,7 @@ final class StrictUndoGuard implements UndoGuard {
         for (var each : requests.receivers()) {
             if (!withheld.isEmpty() && !messageCounts.containsKey(each)) {
                 withheld.forEach(reports::add);
-            } else if (messageCounts.isEmpty() && !requests.has(each, Kind.CALL_IN_DOUBT)) {
+            } else if (messageCounts.isEmpty()) {
                 SagaHazard.KEPT_CHANGE.report(
                         activation,
                         "has undone " + step.name() + " without a message to " + each

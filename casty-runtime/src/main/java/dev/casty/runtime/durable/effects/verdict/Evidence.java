@@ -6,10 +6,9 @@ package dev.casty.runtime.durable.effects.verdict;
  * @param hasUnfinishedAttempt whether an attempt may have run whose work the answer doesn't account for, because it has
  *     failed or was cut off
  * @param reachesOutside whether an attempt can do work that no rollback reverses
- * @param hasAsked whether an attempt has made a {@code once} ask that wasn't refused
  */
-public record Evidence(Answer answer, boolean hasUnfinishedAttempt, boolean reachesOutside, boolean hasAsked) {
-    public static final Evidence HANDLED = new Evidence(Answer.HANDLED, false, false, false);
+public record Evidence(Answer answer, boolean hasUnfinishedAttempt, boolean reachesOutside) {
+    public static final Evidence HANDLED = new Evidence(Answer.HANDLED, false, false);
 
     /** The last word of the actor that was to do the work. */
     public enum Answer {
@@ -19,8 +18,7 @@ public record Evidence(Answer answer, boolean hasUnfinishedAttempt, boolean reac
         MISSING
     }
 
-    /** Returns the evidence about rejected work that has made no {@code once} ask. */
     public static Evidence rejected(boolean hasUnfinishedAttempt, boolean reachesOutside) {
-        return new Evidence(Answer.REJECTED, hasUnfinishedAttempt, reachesOutside, false);
+        return new Evidence(Answer.REJECTED, hasUnfinishedAttempt, reachesOutside);
     }
 }

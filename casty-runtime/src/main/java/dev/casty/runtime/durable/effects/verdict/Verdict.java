@@ -17,10 +17,7 @@ public enum Verdict {
         return switch (evidence.answer()) {
             case HANDLED -> DONE;
             case MISSING -> UNKNOWN;
-            case REJECTED ->
-                evidence.hasAsked() || (evidence.hasUnfinishedAttempt() && evidence.reachesOutside())
-                        ? UNKNOWN
-                        : NOTHING;
+            case REJECTED -> evidence.hasUnfinishedAttempt() && evidence.reachesOutside() ? UNKNOWN : NOTHING;
         };
     }
 

@@ -53,9 +53,8 @@ class VerdictTest {
 
     private static boolean matches(List<String> row, Evidence evidence) {
         return Answer.valueOf(row.get(0)) == evidence.answer()
-                && admits(row.get(1), evidence.hasAsked())
-                && admits(row.get(2), evidence.hasUnfinishedAttempt())
-                && admits(row.get(3), evidence.reachesOutside());
+                && admits(row.get(1), evidence.hasUnfinishedAttempt())
+                && admits(row.get(2), evidence.reachesOutside());
     }
 
     private static boolean admits(String cell, boolean fact) {
@@ -66,9 +65,7 @@ class VerdictTest {
         var all = new ArrayList<Evidence>();
         for (var answer : Answer.values()) {
             for (boolean isUnfinished : BOTH) {
-                for (boolean reachesOutside : BOTH) {
-                    BOTH.forEach(hasAsked -> all.add(new Evidence(answer, isUnfinished, reachesOutside, hasAsked)));
-                }
+                BOTH.forEach(reachesOutside -> all.add(new Evidence(answer, isUnfinished, reachesOutside)));
             }
         }
         return all;
