@@ -5,13 +5,19 @@ import static java.util.stream.Collectors.joining;
 import dev.casty.tests.fixtures.Defaults;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 
 /** Builds a workspace with Gradle's incremental compilation and its build cache, offline and with a daemon of its own. */
 final class GradleBuild implements IncrementalBuild, AutoCloseable {
+    private static final Pattern DAEMON_LOG = Pattern.compile("daemon-(\\d+)\\.out\\.log");
+
     private final Workspace workspace;
     private final Path gradle;
     private final Path home;
@@ -83,12 +89,24 @@ final class GradleBuild implements IncrementalBuild, AutoCloseable {
         return Tools.run(workspace.root, command.toArray(String[]::new));
     }
 
+    /** Waits until the daemon has exited, because it writes to its home folder after {@code --stop} has returned. */
     @Override
     public void close() throws IOException {
+        var daemons = Workspace.filesIn(home.resolve("daemon")).stream()
+                .map(each -> DAEMON_LOG.matcher(each.getFileName().toString()))
+                .filter(Matcher::matches)
+                .flatMap(each -> ProcessHandle.of(Long.parseLong(each.group(1))).stream())
+                .toList();
         try {
             gradle("--stop");
         } catch (InterruptedException e) { // the daemon then ends when it has been idle
             Thread.currentThread().interrupt();
+            return;
         }
+        // A process whose parent has ended may never be reaped, but it loses its command when it exits.
+        Awaitility.await("the exit of Gradle's daemon")
+                .atMost(Duration.ofMinutes(2))
+                .until(() ->
+                        daemons.stream().allMatch(each -> each.info().command().isEmpty()));
     }
 }
