@@ -52,6 +52,7 @@ public final class ShardedActorLocator implements ActorLocator {
     private final RouteHolders holders;
     private final Function<ShardedName, HostingStrategy> strategies;
     private final ActorLookups<Long> searches;
+    private final ActivationGate gate;
 
     @SuppressWarnings("this-escape") // no lookup starts before the node does
     public ShardedActorLocator(
@@ -68,6 +69,7 @@ public final class ShardedActorLocator implements ActorLocator {
         this.holders = holders;
         this.strategies = strategies;
         searches = new ActorLookups<>(context, context.handoverNanos(), this::locate);
+        gate = new ActivationGate(context.loop(), searches::end);
     }
 
     /** Returns whether any lookup is in progress. Thread-safe. */
@@ -87,17 +89,24 @@ public final class ShardedActorLocator implements ActorLocator {
         } else {
             var request =
                     new ActivationRequest(target.name(), target.type().stableName(), encoded, spec, isImplicit(target));
-            activate(request, outcome -> {
-                switch (outcome) {
-                    case Outcome.Running(var cell) -> {
-                        searches.end(target);
-                        target.found(cell);
-                    }
-                    case Outcome.Refused(var reason) -> searches.fail(target, reason);
-                    case Outcome.RetryLater(var reason) -> retry(target, reason);
-                    case Outcome.Redirect(long other) -> requestActivation(target, encoded, other);
-                }
-            });
+            Consumer<Outcome> callback = outcome -> activated(target, encoded, outcome);
+            if (request.isImplicit()) {
+                gate.submit(target, whenDone -> activate(request, whenDone), callback);
+            } else {
+                activate(request, callback);
+            }
+        }
+    }
+
+    private void activated(NamedTarget target, @Nullable EncodedSpec encoded, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Running(var cell) -> {
+                searches.end(target);
+                target.found(cell);
+            }
+            case Outcome.Refused(var reason) -> searches.fail(target, reason);
+            case Outcome.RetryLater(var reason) -> retry(target, reason);
+            case Outcome.Redirect(long other) -> requestActivation(target, encoded, other);
         }
     }
 

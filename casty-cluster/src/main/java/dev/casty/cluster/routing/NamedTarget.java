@@ -23,6 +23,7 @@ import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -416,6 +417,23 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     /** Returns whether messages from this node go to another node, or may still be on their way there. */
     public boolean leadsElsewhere() {
         return route.leadsElsewhere();
+    }
+
+    /** Returns the timeout of the asks that wait for the lookup if nothing else does and all of them may be shed, and otherwise null. */
+    public @Nullable Duration timeoutIfSheddable() {
+        var timeout = new Duration[1];
+        boolean hasOthers = route.isWaiting(each -> {
+            timeout[0] = each instanceof PendingAsk ask ? context.local().timeoutIfSheddable(ask, type()) : null;
+            return timeout[0] == null;
+        });
+        return hasOthers ? null : timeout[0];
+    }
+
+    /** Sheds the waiting asks that are too late for a load that takes this long. If nothing else needs the actor, ends the lookup and returns true. */
+    public boolean shedAndCancelLookup(long loadNanos) {
+        var local = context.local();
+        return route.shedAndCancelLookup(
+                ask -> local.timeoutIfSheddable(ask, type()) != null && local.shedsBeforeLoad(ask, loadNanos));
     }
 
     /** Returns whether a spawn or a message is still waiting for the lookup. */

@@ -8,6 +8,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.PendingAsk;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -340,6 +341,19 @@ final class Route {
         }
     }
 
+    /** Removes the asks that have been shed. If nothing else needs the actor, ends the lookup and returns true. */
+    synchronized boolean shedAndCancelLookup(Predicate<PendingAsk> sheds) {
+        var pending = buffer;
+        if (pending == null) {
+            return false;
+        }
+        pending.removeAsks(sheds);
+        boolean isUnneeded = !pending.hasMessages() && !confirming && !target.isSpawnPending();
+        locating &= !isUnneeded;
+        settle(pending);
+        return isUnneeded;
+    }
+
     /** Discards the cached location if it is the given one. */
     synchronized void invalidate(Object stale) {
         if (stale.equals(location)) {
@@ -486,7 +500,7 @@ final class Route {
         if (pending == null) {
             return false;
         }
-        pending.removeCompletedAsks();
+        pending.removeAsks(PendingAsk::isDone);
         settle(pending);
         return pending.hasMessages();
     }

@@ -154,13 +154,14 @@ final class RouteBuffer {
         return overdue;
     }
 
-    /** Discards the asks that have already completed, for example by timing out. */
-    void removeCompletedAsks() {
-        var completed = new ArrayList<>();
-        Predicate<Object> isRemoved = pending -> isCompletedAsk(pending) && completed.add(pending);
+    /** Discards the matching asks, which must need no delivery. */
+    void removeAsks(Predicate<PendingAsk> filter) {
+        var removed = new ArrayList<>();
+        Predicate<Object> isRemoved =
+                pending -> contentOf(pending) instanceof PendingAsk ask && filter.test(ask) && removed.add(pending);
         waiting.removeIf(isRemoved);
         leftover.removeIf(isRemoved);
-        completed.forEach(this::release);
+        removed.forEach(this::release);
     }
 
     /** Accounts for a removed entry, and returns its message. */

@@ -488,6 +488,12 @@ public final class DurableActor
     }
 
     @Override
+    public long idBytes() {
+        var parts = partsIfAny();
+        return parts != null && parts.hasRequests() ? parts.requests().idBytes() : 0;
+    }
+
+    @Override
     public boolean isDue() {
         var parts = partsIfAny();
         return parts != null && parts.wakeMillis() <= wallMillis();

@@ -60,6 +60,8 @@ interface DurableMessages extends DurableInput, DurableOutput {
             if (lookups != null) {
                 lookups.start(attempt);
             }
+        } else if (element instanceof DeliveredMessage delivered) {
+            delivered.enqueued(cell().environment().clock());
         } else if (element instanceof Ask ask && ask.message() instanceof LookupRequest lookup) {
             lookup.start(ask, persistence().lookups());
         }
@@ -145,7 +147,7 @@ interface DurableMessages extends DurableInput, DurableOutput {
         if (ask != null
                 && mayBeShed
                 && ask.origin() == null
-                && cell.environment().effects().shedder.sheds(ask)) {
+                && cell.environment().shedder().sheds(ask)) {
             return null;
         }
         var ending = turn().run(cell.input());

@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.PendingRequests;
 import dev.casty.runtime.actor.ask.Permits;
 import dev.casty.runtime.actor.durability.Durability;
@@ -124,6 +125,10 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns the memory budget. Used by durable actors only. */
     MemoryBudget memoryBudget();
+
+    default LoadShedder shedder() {
+        return effects().shedder;
+    }
 
     Permits limits();
 

@@ -24,6 +24,7 @@ final class Passivation {
     private final @Nullable ForwardingAddress forwarding;
 
     private @Nullable ReceiveTimeout idleTimer;
+    private boolean wasReactivated;
     // Each side writes its flag before it reads the other, so at least one of them notices.
     private volatile boolean isReferenced;
     private volatile boolean storedNothing;
@@ -159,11 +160,31 @@ final class Passivation {
         cell.environment().passivated(cell);
     }
 
+    /** Whether the activation that is about to begin is only for the cell's mail, rather than for a spawn or a wake time. */
+    static boolean isActivatedOnDemand(Cell cell) {
+        var cold = cell.cold();
+        return cold.passivation != null
+                && cold.passivation.isLocal()
+                && (cold.passivation.wasReactivated || (cold.reactivation != null && cold.reactivation.isForMessage()));
+    }
+
+    /** Passivates a cell that has neither read its state nor started. */
+    static void cancelActivation(Cell cell) {
+        cell.enter(CellState.PASSIVATED);
+        cell.shrinkForPassivation();
+        cell.environment().passivated(cell);
+        cell.restUnlessNeeded();
+    }
+
     /** Implements {@link ScheduledCell#reactivate}, on the thread that has woken the cell. */
     static boolean reactivate(Cell cell) {
         if (!cell.environment().beforeReactivation(cell)) {
             cell.enter(CellState.STOPPED);
             return false;
+        }
+        var passivation = ifAny(cell);
+        if (passivation != null) {
+            passivation.wasReactivated = true;
         }
         cell.enter(CellState.STARTING);
         Lifecycle.attachDurability(cell);

@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -9,8 +10,9 @@ import dev.casty.runtime.actor.work.Work;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.budget.Resident;
 import dev.casty.runtime.time.Expiring;
-import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ final class Residency extends Resident {
     private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /** The measured size of the runtime's objects for one actor; see docs/decisions/memory-budget.md. */
-    private static final int ACTOR_BYTES = 1_800;
+    private static final int ACTOR_BYTES = 1_600;
 
     /** The size is reported again when it has changed by this fraction. */
     private static final int TOLERANCE = 8;
@@ -49,6 +51,13 @@ final class Residency extends Resident {
     private final @Nullable DurableLifecycle state;
 
     private long reportedBytes;
+
+    /** The part of that size that the ids of {@code once} requests take. */
+    private int idBytes;
+
+    /** The timeout of the ask for which the state is being loaded. */
+    private int timeoutMillis;
+
     private volatile boolean wasDue;
     private Stage stage = Stage.RESIDENT;
     private boolean isLastResort;
@@ -111,6 +120,10 @@ final class Residency extends Resident {
 
     /** Called at the end of each batch, since every change of the size and the end of any work take one. */
     void afterBatch() {
+        var cold = cell.cold();
+        if (cold.stash != null && cold.stash.isUnneeded()) {
+            cold.stash = null; // it has only held the message that started the actor, or a reminder
+        }
         reportSize();
         if (stage == Stage.RESIDENT || !cell.isRunning() || cell.hasSystemMail()) {
             return; // another batch takes the system messages, which would reactivate a passivated cell
@@ -150,6 +163,7 @@ final class Residency extends Resident {
         long bytes = ACTOR_BYTES + (state == null ? 0 : state.heapBytes());
         if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
             reportedBytes = bytes;
+            idBytes = state == null ? 0 : (int) Math.min(state.idBytes(), Integer.MAX_VALUE);
             budget().resize(this, bytes);
         }
     }
@@ -209,7 +223,11 @@ final class Residency extends Resident {
         if (residency != null) {
             cell.cold().residency = null;
             boolean isPassivated = cell.is(CellState.PASSIVATED) || cell.hasPassivated();
-            residency.budget().remove(residency, isPassivated && residency.stage == Stage.CHOSEN);
+            if (isPassivated && residency.stage == Stage.CHOSEN) {
+                residency.budget().removeEvicted(residency, residency.idBytes);
+            } else {
+                residency.budget().remove(residency);
+            }
         }
     }
 
@@ -228,11 +246,20 @@ final class Residency extends Resident {
 
     /** A bounded mailbox would fill up, and a cell that is being retired holds up a move. */
     @Override
-    protected boolean isUrgent(long waitedNanos) {
-        return cell.isBounded()
-                || cell.isTerminating()
-                || cell.find(each -> nanosLeft(each, waitedNanos) / PATIENCE <= waitedNanos, MAX_CHECKED_MESSAGES)
-                        != null;
+    protected boolean isUrgent(long waitedNanos, boolean isOverloaded) {
+        Predicate<Object> cannotWait =
+                each -> !(isOverloaded && mayBeShed(each)) && nanosLeft(each, waitedNanos) / PATIENCE <= waitedNanos;
+        return cell.isBounded() || cell.isTerminating() || cell.find(cannotWait, MAX_CHECKED_MESSAGES) != null;
+    }
+
+    /** A cluster reads the state before it creates the cell, and sheds before that. */
+    private boolean mayBeShed(@Nullable Object element) {
+        return element instanceof Ask ask && !cell.isClustered() && LoadShedder.mayShedBeforeLoad(ask, cell.type());
+    }
+
+    @Override
+    protected long timeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     }
 
     private static long nanosLeft(Object element, long waitedNanos) {
@@ -249,9 +276,56 @@ final class Residency extends Resident {
         return cell.is(CellState.PASSIVATING) || cell.isStopping() || cell.is(CellState.PASSIVATED);
     }
 
+    /** Until the first batch is submitted, the caller is the consumer of the mailbox. */
     @Override
     protected void load() {
-        cell.prefetch(Objects.requireNonNull(state, "state"));
+        var first = cell.isBounded() || cell.hasUnstashed() ? null : cell.peek();
+        if (!(first instanceof Ask ask && mayBeShed(ask)) || LoadShedder.admitsToLoad(ask)) {
+            read();
+            return;
+        }
+        try {
+            // A cancellation admits the next activation, which on one thread would recurse through the whole queue.
+            cell.environment().callbacks().execute(this::shedAndRead);
+        } catch (RejectedExecutionException closed) {
+            read();
+        }
+    }
+
+    private void shedAndRead() {
+        var environment = cell.environment();
+        long loadNanos = budget().nanosRequiredForLoad();
+        while (cell.peek() instanceof Ask ask
+                && mayBeShed(ask)
+                && environment.shedder().shedsBeforeLoad(ask, loadNanos, environment.scheduler())) {
+            cell.remove();
+        }
+        if (cell.hasMessages()
+                || cell.hasSystemMail()
+                || cell.isTerminating()
+                || !Passivation.isActivatedOnDemand(cell)) {
+            read();
+        } else {
+            cell.cold().residency = null;
+            budget().cancel(this);
+            Passivation.cancelActivation(cell);
+        }
+    }
+
+    private void read() {
+        var durable = cell.durable();
+        var first = cell.peek();
+        durable.lifecycle().prefetch(() -> {
+            var timeout = cell.peek() instanceof Ask ask ? LoadShedder.timeoutOf(ask) : null;
+            timeoutMillis = (int) Math.min(
+                    TimeUnit.MILLISECONDS.convert(
+                            timeout != null ? timeout : cell.environment().askTimeout()),
+                    Integer.MAX_VALUE);
+            cell.environment().dispatcher().execute(cell);
+        });
+        if (first != null) {
+            durable.input().enqueued(first); // so that the lookup of its id doesn't need a round trip of its own
+        }
     }
 
     @Override

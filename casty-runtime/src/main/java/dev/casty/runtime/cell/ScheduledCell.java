@@ -387,9 +387,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         completePassivation();
         if (is(CellState.PASSIVATED)) {
             dropSettledNotice();
-            if (needsAnotherBatch() && !reactivate()) {
-                environment().dispatcher().executeLater(this);
-            }
+            restUnlessNeeded();
             return;
         }
         while (needsAnotherBatch()) {
@@ -398,6 +396,13 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 return;
             }
             rejectAll();
+        }
+    }
+
+    /** Lets a passivated cell become idle. A message that has arrived meanwhile begins another activation. */
+    final void restUnlessNeeded() {
+        if (needsAnotherBatch() && !reactivate()) {
+            environment().dispatcher().executeLater(this);
         }
     }
 

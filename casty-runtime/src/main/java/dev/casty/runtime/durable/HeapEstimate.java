@@ -1,7 +1,10 @@
 package dev.casty.runtime.durable;
 
+import dev.casty.codec.Key;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.spi.StateType;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The stored size alone says little: a text takes twice that, and a map of numbers more than ten times. The values
  * in each snapshot are therefore weighed by their type, and the class's signatures tell maps from records. A change is
- * assumed to be as dense as the snapshot, and counts half, because it may add values or replace them. Confined to the
+ * assumed to be as dense as the snapshot, and counts half, because it may add values or replace them. Requests are left out, because their
+ * table knows its size. Confined to the
  * actor's thread.
  */
 final class HeapEstimate {
@@ -34,6 +38,8 @@ final class HeapEstimate {
     private static final int MIN_SAMPLE_BYTES = 128;
 
     private static final int MAX_UNWEIGHED_BYTES = 1_700;
+
+    private static final Key REQUESTS = Key.of(EntryWriter.REQUESTS);
 
     private final StateType<?> state;
 
@@ -56,22 +62,45 @@ final class HeapEstimate {
     }
 
     void onSnapshot(byte[] payload) {
+        int length = lengthWithoutRequests(payload);
         changeBytes = 0;
         initialBytes = 0;
         // A small state may be written as a snapshot with each change, so it is weighed again only when it has grown.
-        if (payload.length < unweighedBytes) {
-            snapshotBytes = (long) (payload.length * expansion);
+        if (length < unweighedBytes) {
+            snapshotBytes = (long) (length * expansion);
             return;
         }
-        unweighedBytes = payload.length < MIN_SAMPLE_BYTES
-                ? 0
-                : Math.min(payload.length + payload.length / 4, MAX_UNWEIGHED_BYTES);
+        unweighedBytes = length < MIN_SAMPLE_BYTES ? 0 : Math.min(length + length / 4, MAX_UNWEIGHED_BYTES);
         snapshotBytes = weighEntry(payload);
-        expansion = payload.length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (double) snapshotBytes / payload.length;
+        expansion = length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (double) snapshotBytes / length;
     }
 
-    void onChange(int bytes) {
-        changeBytes += bytes;
+    void onChange(byte[] payload) {
+        changeBytes += lengthWithoutRequests(payload);
+    }
+
+    /** Counts the growth of the last change when another one is coalesced with it. */
+    void onCoalesced(byte[] before, byte[] payload) {
+        changeBytes += lengthWithoutRequests(payload) - lengthWithoutRequests(before);
+    }
+
+    private static int lengthWithoutRequests(byte[] payload) {
+        int length = payload.length;
+        if (!WakeTime.isIn(payload)) {
+            return length; // it has no parts
+        }
+        for (var in = new Unpacker(Unpooled.wrappedBuffer(payload)); in.hasRemaining(); ) {
+            for (int left = in.unpackMapHeader(); left > 0; left--) {
+                int start = in.offset();
+                boolean isRequests = in.tryKey(REQUESTS);
+                if (!isRequests) {
+                    in.skip();
+                }
+                in.skip();
+                length -= isRequests ? in.offset() - start : 0;
+            }
+        }
+        return length;
     }
 
     /** Counts the encoded fields of an instance that has none stored, until the next snapshot. */
@@ -81,7 +110,7 @@ final class HeapEstimate {
 
     /** Includes the encoded copy that detects changes. */
     private long weighEntry(byte[] payload) {
-        long bytes = payload.length;
+        long bytes = lengthWithoutRequests(payload);
         for (var in = new Unpacker(Unpooled.wrappedBuffer(payload)); in.hasRemaining(); ) {
             bytes += in.nextType() == ValueType.MAP
                     ? weighRecord(in, in.unpackMapHeader(), this::shapeOfField)
@@ -149,6 +178,8 @@ final class HeapEstimate {
         for (int left = size; left > 0; left--) {
             if (in.nextType() != ValueType.STRING) {
                 bytes += weighEntries(in, 1, TypeShape.UNKNOWN, TypeShape.UNKNOWN);
+            } else if (shapes != null && in.tryKey(REQUESTS)) {
+                in.skip();
             } else if (shapes == null) {
                 in.skip();
                 bytes += SLOT_BYTES + weigh(in, TypeShape.UNKNOWN, false);

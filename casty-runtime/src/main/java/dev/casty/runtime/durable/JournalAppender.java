@@ -20,7 +20,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,11 +35,13 @@ final class JournalAppender {
     private static final int MAX_STAMPED_BYTES = 1 << 20;
 
     private static final VarHandle OUTSTANDING_RECEIPTS;
+    private static final VarHandle IS_SETTLE_REQUESTED;
 
     static {
         try {
-            OUTSTANDING_RECEIPTS =
-                    MethodHandles.lookup().findVarHandle(JournalAppender.class, "outstandingReceipts", int.class);
+            var lookup = MethodHandles.lookup();
+            OUTSTANDING_RECEIPTS = lookup.findVarHandle(JournalAppender.class, "outstandingReceipts", int.class);
+            IS_SETTLE_REQUESTED = lookup.findVarHandle(JournalAppender.class, "isSettleRequested", boolean.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -52,9 +53,8 @@ final class JournalAppender {
     final OpenJournal journal;
     final Dispatcher dispatcher;
     private final PersistentActor actor;
-    private final AtomicBoolean isSettleRequested = new AtomicBoolean();
-
     private final BooleanSupplier isOutdated;
+    private volatile boolean isSettleRequested;
 
     /** The number of the last appended entry. */
     private long lastAppended;
@@ -275,13 +275,13 @@ final class JournalAppender {
 
     /** Asks the actor to process its receipts, unless it has been asked since it last did. */
     void requestSettling() {
-        if (isSettleRequested.compareAndSet(false, true)) {
+        if (IS_SETTLE_REQUESTED.compareAndSet(this, false, true)) {
             actor.settleSoon();
         }
     }
 
     void beginSettling() {
-        isSettleRequested.set(false);
+        isSettleRequested = false;
     }
 
     /**

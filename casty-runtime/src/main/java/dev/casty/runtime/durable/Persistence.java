@@ -446,9 +446,10 @@ public final class Persistence {
         snapshots.estimateHeap(state.type());
     }
 
-    /** Returns the estimated heap of the state, or 0 before {@link #estimateHeap}. */
+    /** Returns the estimated heap of the state, which includes its values only after {@link #estimateHeap}. */
     public long heapBytes() {
-        return snapshots.heapBytes();
+        var current = state.tracker();
+        return snapshots.heapBytes() + (current == null ? 0 : current.heapBytes());
     }
 
     /** See {@link PersistentActor#storedCopies}. */

@@ -151,7 +151,7 @@ final class SnapshotWriter {
         } else {
             changeBytes += size;
             if (heap != null) {
-                heap.onChange(payload.length);
+                heap.onChange(payload);
             }
         }
     }
@@ -172,7 +172,7 @@ final class SnapshotWriter {
     void onCoalesced(byte[] before, byte[] payload) {
         changeBytes += payload.length - before.length;
         if (heap != null) {
-            heap.onChange(payload.length - before.length);
+            heap.onCoalesced(before, payload);
         }
         hasNewestMarker |= FormatGuard.isNewestIn(payload);
         if (inProgress != null) {

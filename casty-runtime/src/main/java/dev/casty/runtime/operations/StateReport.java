@@ -8,7 +8,7 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StoredNames;
-import dev.casty.runtime.durable.inspection.StateDisplay;
+import dev.casty.runtime.durable.inspection.FieldPreviews;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.parts.LoggedEvents;
@@ -47,6 +47,7 @@ final class StateReport {
                 : actors.classes().find(stableName);
         var sensitive = type == null ? null : type.sensitive();
         var state = new StoredState();
+        var previews = new FieldPreviews(state);
         var names = new LinkedHashSet<String>();
         var history = new ArrayList<ActorState.Change>();
         for (int index = 0; index < entries.size(); index++) {
@@ -55,7 +56,7 @@ final class StateReport {
             names.addAll(written.fields());
             int later = entries.size() - 1 - index;
             if (later < MAX_CHANGES) {
-                var changed = StateDisplay.fields(state, written.fields(), sensitive);
+                var changed = previews.of(written.fields(), sensitive);
                 history.add(describe(stored.sequence() - later, entry, changed, written.parts(), type));
             }
         }
@@ -66,7 +67,7 @@ final class StateReport {
                 actors.node(),
                 cell != null,
                 state.isTombstone(),
-                StateDisplay.fields(state, names, sensitive),
+                previews.of(names, sensitive),
                 history,
                 newest(requestsOf(path, state, actors))
                         .map(each -> describe(each, type))

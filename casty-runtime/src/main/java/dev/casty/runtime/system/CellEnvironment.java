@@ -510,7 +510,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public Cell activate(String name, ActorType<?, ?> type) {
-        var reactivation = Reactivation.placeholder(type).orKeyed(name);
+        var reactivation = Reactivation.forMessage(type, name);
         var cell = spawner.reactivate(name, reactivation);
         SpawnRules.checkClass(cell, reactivation.spec());
         return cell;

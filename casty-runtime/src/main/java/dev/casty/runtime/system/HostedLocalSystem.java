@@ -5,7 +5,9 @@ import dev.casty.AskException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
@@ -195,6 +197,18 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         return isPermanent || delivered.failureReason() instanceof ClassifiedFailure
                 ? new ClassifiedFailure(why, isPermanent)
                 : why;
+    }
+
+    @Override
+    public @Nullable Duration timeoutIfSheddable(PendingAsk pending, ActorType<?, ?> receiver) {
+        return pending instanceof Ask ask && LoadShedder.mayShedBeforeLoad(ask, receiver)
+                ? LoadShedder.timeoutOf(ask)
+                : null;
+    }
+
+    @Override
+    public boolean shedsBeforeLoad(PendingAsk ask, long loadNanos) {
+        return environment.shedder().shedsBeforeLoad((Ask) ask, loadNanos, environment.scheduler());
     }
 
     @Override

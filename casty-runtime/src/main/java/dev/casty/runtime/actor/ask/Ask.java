@@ -51,6 +51,9 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** The receiver is a {@link RetryingRequest} that has reserved memory until the outcome. Set before the ask is sent. */
     private static final int RESERVED = 8;
 
+    /** Its receiver's state has been loaded for it. */
+    private static final int LOADED_FOR = 16;
+
     private static final VarHandle OUTCOME;
 
     static {
@@ -136,6 +139,14 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
                 mark.turn().sent();
             }
         }
+    }
+
+    final void markLoadedFor() {
+        setFlag(LOADED_FOR);
+    }
+
+    final boolean wasLoadedFor() {
+        return (flags & LOADED_FOR) != 0;
     }
 
     final void markReserved() {

@@ -16,9 +16,11 @@ import dev.casty.runtime.actor.host.ClassifiedFailure;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.Way;
+import dev.casty.runtime.time.Clock;
 import dev.casty.spi.ActorType;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,11 @@ public final class DeliveredMessage extends RepeatedAsk {
     private volatile @Nullable Runnable whenEnded;
     private volatile boolean isRunning;
     private boolean hasReplyTo;
+
+    /** When the deadline of a call passes, by the receiver's clock. Published by {@link #hasDeadline}. */
+    private long deadlineNanos;
+
+    private volatile boolean hasDeadline;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -122,6 +129,22 @@ public final class DeliveredMessage extends RepeatedAsk {
     }
 
     // ---- the receiver's side
+
+    /** Starts counting the time that a call has left, unless an earlier mailbox has. Thread-safe. */
+    public void enqueued(Clock clock) {
+        if (tag != null && tag.kind() == RequestTag.Kind.CALL && !hasDeadline) {
+            deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(tag.number());
+            hasDeadline = true;
+        }
+    }
+
+    /** Returns null for anything but a call with a deadline. */
+    @Nullable
+    Deadline deadlineAt(long nowNanos) {
+        return hasDeadline && tag != null
+                ? new Deadline(deadlineNanos - nowNanos, TimeUnit.MILLISECONDS.toNanos(tag.number()))
+                : null;
+    }
 
     public void handledBy(ActorType<?, ?> type) {
         handledBy = type;

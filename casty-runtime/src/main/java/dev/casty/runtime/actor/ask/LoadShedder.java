@@ -1,9 +1,13 @@
 package dev.casty.runtime.actor.ask;
 
+import dev.casty.AskTimeoutException;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -50,15 +54,74 @@ public final class LoadShedder {
     /** Fails an ask that is about to reach its handler if it is too late, and returns whether it was. */
     public boolean sheds(Ask ask) {
         var deadline = ask.sheddingDeadline();
-        if (deadline == null || deadline.nanosLeft() > deadline.timeoutNanos() / 2) {
-            return false;
-        }
-        boolean isShed = excludes(ask, Math.floorMod(ask.asked().path().hashCode(), STRIPES), deadline)
-                || excludes(ask, WHOLE_CLASS, deadline);
+        // Shedding an ask whose load is paid for would leave the journal busy, and no caller served.
+        boolean isShed =
+                deadline != null && !(ask.wasLoadedFor() && deadline.nanosLeft() > 0) && excludes(ask, deadline);
         if (isShed) {
             ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
         }
         return isShed;
+    }
+
+    /** Whether a call that is about to reach its handler is too late, and must be handled as its own withdrawal. */
+    public boolean withdraws(DeliveredMessage call) {
+        var deadline = call.deadlineAt(clock.nanoTime());
+        return deadline != null && excludes(call, deadline);
+    }
+
+    // ---- before a load
+
+    /** Whether an ask needs no load if it is too late. One with an origin belongs to a retried handler, which would lose an attempt. */
+    public static boolean mayShedBeforeLoad(Ask ask, ActorType<?, ?> receiver) {
+        return mayReject(receiver)
+                && ask.origin() == null
+                && !(ask.message() instanceof RuntimeRequest)
+                && ask.sheddingDeadline() != null;
+    }
+
+    /** Returns true for an ask with so much time left that it needs no {@link #shedsBeforeLoad}. */
+    public static boolean admitsToLoad(Ask ask) {
+        var deadline = ask.sheddingDeadline();
+        boolean hasTime = deadline == null || !deadline.isLate();
+        if (hasTime) {
+            ask.markLoadedFor();
+        }
+        return hasTime;
+    }
+
+    /** Returns null for an ask that is never shed. */
+    public static @Nullable Duration timeoutOf(Ask ask) {
+        var deadline = ask.sheddingDeadline();
+        return deadline == null ? null : Duration.ofNanos(deadline.timeoutNanos());
+    }
+
+    /**
+     * Like {@link #sheds}, for an ask whose receiver has yet to read its state. Only the state can tell whether a {@code once} request
+     * has had an effect before, so such a request is not rejected. It times out instead, which claims nothing.
+     *
+     * @param loadNanos how long the load may take, if the journal is overloaded
+     */
+    public boolean shedsBeforeLoad(Ask ask, long loadNanos, Scheduler scheduler) {
+        var deadline = ask.sheddingDeadline();
+        if (deadline == null || !((deadline.isLate() && deadline.nanosLeft() < loadNanos) || excludes(ask, deadline))) {
+            ask.markLoadedFor();
+            return false;
+        } else if (ask.tag() == null) {
+            ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
+        } else {
+            var text = ask.asked().path() + " was too overloaded to look up " + Descriptions.name(ask.message())
+                    + " in time. Repeat it with the same id";
+            scheduler.schedule(Math.max(0, deadline.nanosLeft()), () -> ask.fail(() -> new AskTimeoutException(text)));
+        }
+        return true;
+    }
+
+    // ---- margins
+
+    private boolean excludes(Ask ask, Deadline deadline) {
+        return deadline.isLate()
+                && (excludes(ask, Math.floorMod(ask.asked().path().hashCode(), STRIPES), deadline)
+                        || excludes(ask, WHOLE_CLASS, deadline));
     }
 
     private boolean excludes(Ask ask, int stripe, Deadline deadline) {

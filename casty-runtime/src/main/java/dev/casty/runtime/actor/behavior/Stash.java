@@ -29,7 +29,10 @@ public final class Stash {
     /** Whether {@link #unstashOne} was called more recently than {@link #unstashAll}. */
     private boolean isUnstashingSingly;
 
-    private final ArrayDeque<Object> stashed = new ArrayDeque<>();
+    /** Whether a handler has stashed anything, as opposed to the runtime putting messages ahead of the mailbox. */
+    private boolean isInUse;
+
+    private final ArrayDeque<Object> stashed = new ArrayDeque<>(0);
     /** Messages that were unstashed and stashed again. They are older than those in the other two queues. */
     private @Nullable ArrayDeque<Object> restashed;
 
@@ -54,6 +57,7 @@ public final class Stash {
     }
 
     public void add(Object element, boolean wasUnstashed) {
+        isInUse = true;
         (wasUnstashed ? restashed() : stashed).addLast(element);
     }
 
@@ -180,6 +184,11 @@ public final class Stash {
         return stashed.size() + sizeOf(restashed) + sizeOf(unstashed);
     }
 
+    /** Whether it is empty, and no handler has ever used it. */
+    public boolean isUnneeded() {
+        return !isInUse && size() == 0;
+    }
+
     public boolean hasUnstashed() {
         return firstIsUnstashed || sizeOf(unstashed) > 0;
     }
@@ -232,7 +241,7 @@ public final class Stash {
 
     private ArrayDeque<Object> unstashed() {
         if (unstashed == null) {
-            unstashed = new ArrayDeque<>();
+            unstashed = new ArrayDeque<>(2);
         }
         return unstashed;
     }

@@ -88,6 +88,9 @@ public interface DurableLifecycle {
 
     long heapBytes();
 
+    /** Returns the part of {@link #heapBytes} that the ids of {@code once} requests take. */
+    long idBytes();
+
     /** Whether a stored effect is due. */
     boolean isDue();
 

@@ -148,6 +148,13 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
      */
     void deliverBatch(Runnable deliveries);
 
+    /** Returns the timeout of an ask that may be shed before its receiver's state is read, or null for any other. */
+    @Nullable
+    Duration timeoutIfSheddable(PendingAsk ask, ActorType<?, ?> receiver);
+
+    /** Sheds such an ask if it is too late for a load that takes this long, and returns whether it was. It then gets an outcome, and must not be delivered. */
+    boolean shedsBeforeLoad(PendingAsk ask, long loadNanos);
+
     // ---- time, threads and events
 
     /** Returns the monotonic time, which is meaningful only as a difference. */

@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell.budget;
 
+import dev.casty.runtime.time.LoadWindow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,13 +22,35 @@ final class ActivationQueue {
 
     private final Segment waiting = new Segment();
     private final Segment loading = new Segment();
+    private final LoadWindow window = new LoadWindow();
     private final Map<Class<?>, Long> averageBytes = new HashMap<>();
 
     /** The position at which {@link #urgent} continues. */
     private @Nullable Resident unchecked;
 
     void add(Resident resident, long nowNanos) {
+        var oldest = loading.first();
+        if (oldest != null) {
+            window.checkOldest(nowNanos - oldest.sinceNanos, loading.count());
+        } else if (waiting.isEmpty()) {
+            window.reset();
+        }
         waiting.addLast(resident, nowNanos);
+    }
+
+    /** Whether the journal has as many loads as it can complete in time. */
+    boolean isOverloaded() {
+        return window.isFull(loading.count());
+    }
+
+    /** See {@link LoadWindow#requiredNanos}. */
+    long requiredNanos() {
+        return window.requiredNanos();
+    }
+
+    /** Whether one more load may start even without room, so that the queue never stops. */
+    boolean mayExceedRoom(long nowNanos) {
+        return !isOverloaded() || window.isStalled(nowNanos);
     }
 
     @Nullable
@@ -61,10 +84,11 @@ final class ActivationQueue {
     }
 
     /** Notes a resident's size, and returns whether that is the result of its load. */
-    boolean completesLoad(Resident resident) {
+    boolean completesLoad(Resident resident, long nowNanos) {
         if (resident.segment != loading) {
             return false;
         }
+        window.completed(nowNanos - resident.sinceNanos, resident.timeoutNanos(), loading.count(), nowNanos);
         // A small one may be a new actor that is about to grow, so only a departure lowers the average.
         if (resident.bytes >= averageBytes.getOrDefault(resident.actorClass(), 0L)) {
             addToAverage(resident);
@@ -83,7 +107,7 @@ final class ActivationQueue {
         var urgent = new ArrayList<Resident>();
         var next = unchecked == null ? waiting.first() : unchecked;
         for (int checks = 0; next != null && checks < MAX_URGENCY_CHECKS; checks++, next = next.next) {
-            if (next.isUrgent(nowNanos - next.sinceNanos)) {
+            if (next.isUrgent(nowNanos - next.sinceNanos, isOverloaded())) {
                 urgent.add(next);
             }
         }

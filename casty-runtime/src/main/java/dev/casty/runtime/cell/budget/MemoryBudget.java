@@ -2,6 +2,7 @@ package dev.casty.runtime.cell.budget;
 
 import dev.casty.Health;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.time.LoadWindow;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
  * <p>An actor that is leaving may need one that is waiting, for example to close a delivery sequence. The queue
  * therefore never stops: without room, states are loaded one at a time, or at worst one per tick. An {@linkplain
  * Resident#isUrgent urgent} activation skips the queue.
+ *
+ * <p>Activations also wait while the {@link LoadWindow} is full. Their requests can be shed there, and an activation for which
+ * nothing waits any longer is canceled without a read.
  *
  * <p>The estimates can be far too low, so a {@link Backstop} lowers the limit while the heap is nearly full.
  *
@@ -62,6 +66,7 @@ public final class MemoryBudget {
     private final Segment leaving = new Segment();
     private final PinnedActors pinned = new PinnedActors();
     private final SparedActors spared = new SparedActors();
+    private final EvictedIds evictedIds;
     private final Backstop backstop;
 
     private volatile HeapShare share;
@@ -81,6 +86,7 @@ public final class MemoryBudget {
     MemoryBudget(Platform platform, HeapShare share, HeapGauge gauge) {
         this.platform = platform;
         this.share = share;
+        evictedIds = new EvictedIds(platform.clock());
         backstop = new Backstop(gauge, platform.clock());
         share.join(this);
     }
@@ -126,7 +132,7 @@ public final class MemoryBudget {
     public void resize(Resident resident, long bytes) {
         change(() -> {
             Segment.resize(resident, Math.min(bytes, Math.max(limitBytes() / 2, MIN_LARGE_BYTES)));
-            if (resident.segment == null || activations.completesLoad(resident)) {
+            if (resident.segment == null || activations.completesLoad(resident, now())) {
                 lru.add(resident, now());
             }
         });
@@ -157,12 +163,36 @@ public final class MemoryBudget {
     }
 
     /** Removes an actor that has been admitted or resized. */
-    public void remove(Resident resident, boolean wasEvicted) {
-        change(() -> {
-            Segment.remove(resident);
-            activations.addToAverage(resident);
-            evictions += wasEvicted ? 1 : 0;
-        });
+    public void remove(Resident resident) {
+        change(() -> forget(resident));
+    }
+
+    /** Like {@link #remove}, for an actor that has left on request, and whose request ids took this many bytes. */
+    public void removeEvicted(Resident resident, long idBytes) {
+        var calls = new ArrayList<Runnable>();
+        Runnable eviction = () -> {
+            forget(resident);
+            evictions++;
+            if (idBytes > 0) {
+                evictedIds.add(resident.actorClass(), idBytes, limitBytes(), calls);
+            }
+        };
+        change(eviction, calls);
+    }
+
+    private void forget(Resident resident) {
+        Segment.remove(resident);
+        activations.addToAverage(resident);
+    }
+
+    /** Removes an admitted actor whose state is not going to be read. */
+    public void cancel(Resident resident) {
+        change(() -> Segment.remove(resident));
+    }
+
+    /** See {@link LoadWindow#requiredNanos}. */
+    public synchronized long nanosRequiredForLoad() {
+        return activations.requiredNanos();
     }
 
     /** Whether an activation that has arrived by this time is still waiting. */
@@ -220,7 +250,7 @@ public final class MemoryBudget {
     }
 
     private void admitWhatFits(long room, List<Runnable> calls) {
-        for (var next = activations.first(); next != null; next = activations.first()) {
+        for (var next = activations.first(); next != null && !activations.isOverloaded(); next = activations.first()) {
             boolean isFarBehind = !leaving.isEmpty() && unpinnedBytes() / 2 > room;
             if (!activations.fits(next, room - unpinnedBytes()) && (activations.hasLoads() || isFarBehind)) {
                 return;
@@ -285,7 +315,7 @@ public final class MemoryBudget {
     private void admitOverdue(List<Runnable> calls) {
         activations.urgent(now()).forEach(each -> startLoad(each, calls));
         var first = activations.first();
-        if (first != null) {
+        if (first != null && activations.mayExceedRoom(now())) {
             startLoad(first, calls);
         }
     }
@@ -334,7 +364,11 @@ public final class MemoryBudget {
     }
 
     public synchronized List<Health.Reason> health() {
-        return Stream.of(backstop.health(), pinned.health(limitBytes()), spared.health(sparedLimitBytes()))
+        return Stream.of(
+                        backstop.health(),
+                        pinned.health(limitBytes()),
+                        spared.health(sparedLimitBytes()),
+                        evictedIds.health())
                 .flatMap(Optional::stream)
                 .toList();
     }

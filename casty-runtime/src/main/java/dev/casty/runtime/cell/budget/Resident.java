@@ -32,13 +32,20 @@ public abstract class Resident {
     /** Returns when the actor last handled a message, or {@code otherwise} if it is not running. */
     protected abstract long lastUseNanos(long otherwise);
 
-    /** Whether the activation must start now although there is no room, after it has waited this long. */
-    protected abstract boolean isUrgent(long waitedNanos);
+    /**
+     * Whether the activation must start now although there is no room, after it has waited this long.
+     *
+     * @param isOverloaded whether the journal has too many loads, so that a request that may be shed is no reason
+     */
+    protected abstract boolean isUrgent(long waitedNanos, boolean isOverloaded);
+
+    /** Returns the timeout of the request for which the state has been loaded. */
+    protected abstract long timeoutNanos();
 
     /** Whether the actor has ended, and only waits for its last write. */
     protected abstract boolean isEnding();
 
-    /** Starts loading the state. Called at most once, without the budget's lock. */
+    /** Starts loading the state, or {@linkplain MemoryBudget#cancel cancels} the activation. Called at most once, without the budget's lock. */
     protected abstract void load();
 
     /**

@@ -37,6 +37,8 @@ public final class Reactivation {
     /** Decides whether the cell starts if the journal has no entries for it. */
     public enum WithoutState {
         STAY_DORMANT,
+        /** The same, for a keyed actor whose first message is about to arrive. */
+        AWAIT_MESSAGE,
         /** For the parent of a due child, which need not have written anything itself. */
         START_UNLESS_DELETED,
         /** For a clustered actor: the cluster knows that it has been spawned and not deleted. */
@@ -82,6 +84,15 @@ public final class Reactivation {
         };
         return new Reactivation(
                 ActorSpec.of(type, none).supervision(Supervision.DEFAULT), true, WithoutState.STAY_DORMANT);
+    }
+
+    /** Creates the reactivation of a keyed actor to which a message is being sent. */
+    public static Reactivation forMessage(ActorType<?, ?> type, String name) {
+        return new Reactivation(placeholder(type).spec, true, WithoutState.AWAIT_MESSAGE).orKeyed(name);
+    }
+
+    public boolean isForMessage() {
+        return withoutState == WithoutState.AWAIT_MESSAGE;
     }
 
     /** Returns a reactivation from the actor's name if that is a key of its class, and otherwise this one. */

@@ -48,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ActorEffects {
     // Measured sizes; see docs/decisions/memory-budget.md.
-    private static final int BASE_BYTES = 2_200;
+    private static final int BASE_BYTES = 700;
+    private static final int REQUESTS_BYTES = 800;
+    private static final int CHANNELS_BYTES = 1_500;
     private static final int FAILURE_BYTES = 3_700;
 
     private final Activation activation;
@@ -107,7 +109,11 @@ public final class ActorEffects {
 
     /** Estimates the heap that the effects take, without their pending messages. */
     public long heapBytes() {
-        return BASE_BYTES + (hasFailures() ? FAILURE_BYTES : 0) + (sender == null ? 0 : sender.heapBytes());
+        return BASE_BYTES
+                + (hasFailures() ? FAILURE_BYTES : 0)
+                + (requests == null ? 0 : REQUESTS_BYTES)
+                + (sender == null && receiver == null && emitter == null ? 0 : CHANNELS_BYTES)
+                + (sender == null ? 0 : sender.heapBytes());
     }
 
     private boolean hasFailures() {

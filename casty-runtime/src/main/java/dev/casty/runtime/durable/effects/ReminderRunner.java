@@ -15,8 +15,8 @@ import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class ReminderRunner {
     private final Reminders reminders;
     private final ActivationTimer timer;
 
-    private final Set<String> firedInTurn = new HashSet<>();
+    private final List<String> firedInTurn = new ArrayList<>();
     private @Nullable Firing latest;
     private boolean hasJustFired;
     private boolean waitsForMailbox;

@@ -5,6 +5,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.HeldReply;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
@@ -179,7 +180,7 @@ final class RequestReceiver {
             repeat(request, table.get(request.key));
         } else if (stashedDeliveries.isEarly(call, last)) {
             call.rejectAsEarly();
-        } else if (kind == RequestTag.Kind.WITHDRAWAL) {
+        } else if (kind == RequestTag.Kind.WITHDRAWAL || isTooLate(request, call)) {
             withdraw(request, call);
         } else if (table.calls()
                 .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
@@ -188,6 +189,17 @@ final class RequestReceiver {
             call.fail(OutcomeCodec.unreleasedReplies(activation.path, call.message()));
         }
         return false;
+    }
+
+    /**
+     * Only a new call gets here, so its withdrawal hides no earlier outcome. One that its handler has stashed is not shed, and a
+     * dormant cell leaves the decision to the instance.
+     */
+    private boolean isTooLate(RequestMessage request, DeliveredMessage call) {
+        return !request.wasStashed()
+                && activation.host.status() != EffectHost.Status.DORMANT
+                && LoadShedder.mayReject(activation.type())
+                && activation.system.shedder.withdraws(call);
     }
 
     /** See {@link ActorEffects#isKnown}. */

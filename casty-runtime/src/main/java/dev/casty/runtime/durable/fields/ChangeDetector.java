@@ -89,15 +89,15 @@ record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) 
     private @Nullable FieldChange @Nullable [] detect(A actor) {
         @Nullable FieldChange @Nullable [] changes = null;
         for (int field = 0; field < state.fields.size(); field++) {
-            var change = state.fields.get(field).change(actor);
-            if (change != null) {
+            var tracker = state.fields.unlessStillNull(field, actor);
+            var change = tracker == null ? null : tracker.change(actor);
+            if (tracker != null && change != null) {
                 changes = changes == null ? new FieldChange[state.fields.size()] : changes;
-                changes[field] = change.isLegacy() || !hasLegacyPeers.getAsBoolean()
-                        ? change
-                        : state.fields.get(field).encodeFully(actor);
+                changes[field] =
+                        change.isLegacy() || !hasLegacyPeers.getAsBoolean() ? change : tracker.encodeFully(actor);
             }
         }
-        state.recorder.reset();
+        state.fields.resetRecorder();
         return changes;
     }
 
@@ -118,9 +118,9 @@ record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) 
      */
     private void addUnstored(A actor, @Nullable FieldChange[] changes) {
         for (int field = 0; field < changes.length; field++) {
-            var tracker = state.fields.get(field);
-            if (changes[field] == null && (state.isMigrated() || !tracker.isStored())) {
-                changes[field] = tracker.encodeFully(actor);
+            var tracker = state.fields.ifPresent(field);
+            if (changes[field] == null && (state.isMigrated() || (tracker != null && !tracker.isStored()))) {
+                changes[field] = state.fields.get(field).encodeFully(actor);
             }
         }
     }
@@ -172,7 +172,7 @@ record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) 
             kept.rollBack(actor, stack, beforeRestore); // the side effects of their constructors
             hasChanged = true;
         }
-        state.recorder.reset();
+        state.fields.resetRecorder();
         return hasChanged;
     }
 

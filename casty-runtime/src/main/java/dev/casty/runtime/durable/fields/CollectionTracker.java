@@ -45,6 +45,9 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** How many changes keep the baseline after the log was insufficient, which is likely to happen again. */
     private static final short RETAINED_CHANGES = 256;
 
+    /** The measured size of the objects that follow a collection, including its wrapper. */
+    private static final int COLLECTION_BYTES = 128;
+
     final CollectionField<A> collection;
 
     private @Nullable Elements baseline;
@@ -93,6 +96,26 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var wrapper = collection.wrapper();
         // A field that is declared as a Collection may hold the set of another field.
         return hasLegacyEdits || !(wrapper instanceof Set) ? wrapper : null;
+    }
+
+    @Override
+    boolean hasNullBaseline() {
+        return collection.isNull()
+                && hasValueElements()
+                && hasLegacyEdits
+                && pending == null
+                && !(differsFromJournal || hasNewEdits || isOrderedByRecovery || refillsInPlace);
+    }
+
+    @Override
+    void beginAsStoredNull() {
+        super.beginAsStoredNull();
+        hasLegacyEdits = true;
+    }
+
+    @Override
+    int heapBytes() {
+        return super.heapBytes() + COLLECTION_BYTES;
     }
 
     // ---- recovery

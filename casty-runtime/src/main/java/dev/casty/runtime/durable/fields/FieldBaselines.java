@@ -3,11 +3,11 @@ package dev.casty.runtime.durable.fields;
 import dev.casty.Behavior;
 import dev.casty.StateException;
 import dev.casty.runtime.durable.format.FieldChange;
-import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an encoded copy of each field as of the last commit, from which a handler's changes are rolled back without a
@@ -24,74 +24,95 @@ final class FieldBaselines<A> {
     private static final int EDIT_OVERHEAD_BYTES = 24;
 
     private final TrackedState<A> state;
-    private final List<Baseline> baselines = new ArrayList<>();
+    /** The last whole value of each field. */
+    private final byte[][] wholes;
+
+    /** The edits that follow each of them; null until a field has some. */
+    private @Nullable Edits @Nullable [] edits;
+
+    private static final class Edits {
+        final List<byte[]> encoded = new ArrayList<>(2);
+        long bytes;
+    }
 
     /** Copies the fields of an instance that has just been restored. */
     FieldBaselines(TrackedState<A> state, A actor) {
         this.state = state;
-        state.fields.forEach(each -> baselines.add(new Baseline(each, actor)));
+        wholes = new byte[state.fields.size()][];
+        for (var each : state.fields) {
+            var whole = each.encodeFully(actor).value();
+            setWhole(each.field, each.encoding != null && Arrays.equals(whole, each.encoding) ? each.encoding : whole);
+        }
+    }
+
+    private void setWhole(int field, byte[] whole) {
+        wholes[field] = Arrays.equals(whole, FieldTracker.NIL) ? FieldTracker.NIL : whole;
+        if (edits != null) {
+            edits[field] = null;
+        }
     }
 
     /** Records a change that is being committed. */
     void accept(A actor, int field, FieldChange change) {
-        baselines.get(field).accept(actor, change);
+        if (!change.isEdits()) {
+            setWhole(field, change.value());
+        } else if (!tryToAdd(field, change.value())) {
+            setWhole(field, state.fields.get(field).encode(actor));
+        }
+    }
+
+    /** Returns false if the edits would outgrow the whole value. */
+    private boolean tryToAdd(int field, byte[] encoded) {
+        var known = editsOf(field);
+        long bytes = (known == null ? 0 : known.bytes) + encoded.length + EDIT_OVERHEAD_BYTES;
+        if (bytes > wholes[field].length) {
+            return false;
+        }
+        var added = known == null ? new Edits() : known;
+        added.encoded.add(encoded);
+        added.bytes = bytes;
+        edits = edits == null ? new Edits[wholes.length] : edits;
+        edits[field] = added;
+        return true;
+    }
+
+    private @Nullable Edits editsOf(int field) {
+        return edits == null ? null : edits[field];
+    }
+
+    private StoredField stored(FieldTracker<A> tracker) {
+        var known = editsOf(tracker.field);
+        return new StoredField(wholes[tracker.field], known == null ? List.of() : known.encoded, tracker.signature());
     }
 
     /** Restores the fields that have changed, and returns whether there were any. */
     boolean rollBack(A actor, List<Behavior> stack, IntConsumer beforeRestore) {
         var originals = new OriginalCollections<>(state, actor, stack);
         var restored = new ArrayList<FieldTracker<A>>();
-        for (var each : baselines) {
-            if (each.tracker.isChanged(actor)) {
-                beforeRestore.accept(each.tracker.field);
-                each.restore(actor);
-                restored.add(each.tracker);
+        for (var each : state.fields) {
+            if (each.isChanged(actor)) {
+                beforeRestore.accept(each.field);
+                restore(each, actor);
+                restored.add(each);
             }
         }
-        var reattached = originals.putBack(restored, field -> baselines.get(field).whole);
-        for (var each : baselines) {
-            if (restored.contains(each.tracker) || reattached.contains(each.tracker)) {
-                each.tracker.resumeTracking(actor, each.stored(), originals.of(each.tracker));
+        var reattached = originals.putBack(restored, field -> wholes[field]);
+        for (var each : state.fields) {
+            if (restored.contains(each) || reattached.contains(each)) {
+                each.resumeTracking(actor, stored(each), originals.of(each));
             }
         }
         return !restored.isEmpty();
     }
 
-    private final class Baseline {
-        private final FieldTracker<A> tracker;
-        private final List<byte[]> edits = new ArrayList<>();
-        private byte[] whole;
-        private long editBytes;
-
-        Baseline(FieldTracker<A> tracker, A actor) {
-            this.tracker = tracker;
-            whole = tracker.encodeFully(actor).value();
-        }
-
-        void accept(A actor, FieldChange change) {
-            editBytes += change.value().length + EDIT_OVERHEAD_BYTES;
-            if (change.isEdits() && editBytes <= whole.length) {
-                edits.add(change.value());
-                return;
-            }
-            whole = change.isEdits() ? tracker.encode(actor) : change.value();
-            edits.clear();
-            editBytes = 0;
-        }
-
-        StoredField stored() {
-            return new StoredField(whole, edits, tracker.signature());
-        }
-
-        void restore(A actor) {
-            tracker.rollBack(actor, stored());
-            if (tracker.type.numberOf(StateType.CUSTOM) >= 0 && !Arrays.equals(whole, tracker.encode(actor))) {
-                throw new StateException(
-                        "a refusal of " + tracker.type.name() + " can't be rolled back, because its @LoadState method"
-                                + " doesn't replace the whole state of an instance that is in use. Clear the state in"
-                                + " that method, or refuse before changing anything",
-                        null);
-            }
+    private void restore(FieldTracker<A> tracker, A actor) {
+        tracker.rollBack(actor, stored(tracker));
+        if (state.isCustom() && !Arrays.equals(wholes[tracker.field], tracker.encode(actor))) {
+            throw new StateException(
+                    "a refusal of " + tracker.type.name() + " can't be rolled back, because its @LoadState method"
+                            + " doesn't replace the whole state of an instance that is in use. Clear the state in"
+                            + " that method, or refuse before changing anything",
+                    null);
         }
     }
 }

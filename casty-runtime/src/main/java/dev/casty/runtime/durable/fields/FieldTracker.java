@@ -7,10 +7,10 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.raw.Placeholders;
 import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param <A> the actor's class
  */
 abstract class FieldTracker<A> {
+    /** The encoding of null, which all trackers and baselines share. */
+    static final byte[] NIL = {(byte) 0xc0};
+
+    /** The measured size of a tracker, and of the header of its encoding. */
+    private static final int TRACKER_BYTES = 72;
+
     final StateType<A> type;
     final int field;
     final StateEncoder encoder;
@@ -46,20 +52,33 @@ abstract class FieldTracker<A> {
         this.encoder = encoder;
     }
 
-    static <A> FieldTracker<A> of(StateType<A> type, int field, StateEncoder encoder, EditRecorder recorder) {
-        return switch (type.detection(field)) {
-            case BITS -> new PrimitiveTracker<>(type, field, encoder);
-            case IDENTITY -> new ImmutableValueTracker<>(type, field, encoder);
-            case EDITS -> new CollectionTracker<>(type, field, encoder, recorder);
-            case ENCODING ->
-                type.isCollection(field)
-                        ? new CollectionTracker<>(type, field, encoder, recorder)
-                        : new MutableValueTracker<>(type, field, encoder);
-        };
-    }
-
     boolean isStored() {
         return storedSignature != null;
+    }
+
+    /** Whether this tracker knows nothing but that the journal has null for its field. */
+    final boolean isStoredNull() {
+        return hasNullBaseline()
+                && Arrays.equals(encoding, NIL)
+                && edits == null
+                && !hasInitialOrder
+                && isStored()
+                && !hasNewSignature();
+    }
+
+    /** Whether the baseline is null, and a new tracker would behave like this one. */
+    boolean hasNullBaseline() {
+        return false;
+    }
+
+    /** Gives a new tracker the state of one that was {@link #isStoredNull}. */
+    void beginAsStoredNull() {
+        encoding = NIL;
+        storedSignature = signature();
+    }
+
+    int heapBytes() {
+        return TRACKER_BYTES;
     }
 
     /** Whether the field has the null, zero or empty {@code Optional} that a migration gets for a missing field. */
@@ -102,8 +121,9 @@ abstract class FieldTracker<A> {
         storedSignature = storedSignature == null ? Signatures.UNKNOWN : storedSignature;
     }
 
+    /** Shares the class's own string if that is equal, which it usually is. */
     final void loadSignature(String signature) {
-        storedSignature = signature;
+        storedSignature = signature.equals(signature()) ? signature() : signature;
     }
 
     final void loadEdits(byte[] encodedEdits) {

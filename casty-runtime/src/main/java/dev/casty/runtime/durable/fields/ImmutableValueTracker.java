@@ -16,6 +16,11 @@ final class ImmutableValueTracker<A> extends FieldTracker<A> {
     }
 
     @Override
+    boolean hasNullBaseline() {
+        return value == null;
+    }
+
+    @Override
     void takeBaseline(A actor) {
         value = type.value(actor, field);
     }

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.signature.ValueDigest;
 import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
 import dev.casty.spi.StoredFields;

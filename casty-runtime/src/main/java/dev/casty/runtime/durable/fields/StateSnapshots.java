@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.signature.Signatures;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,12 @@ record StateSnapshots<A>(TrackedState<A> state) {
         }
         var copies = new @Nullable Copy[state.fields.size()];
         for (int field = 0; field < copies.length; field++) {
-            var tracker = state.fields.get(field);
-            copies[field] = tracker.isStored() ? tracker.copy(actor) : null;
+            var tracker = state.fields.ifPresent(field);
+            if (tracker == null) {
+                copies[field] = any -> FieldTracker.NIL;
+            } else if (tracker.isStored()) {
+                copies[field] = tracker.copy(actor);
+            }
         }
         var stack = state.behaviors;
         var all = state.parts == null ? null : state.parts.snapshot(state.encoder);
@@ -58,7 +63,8 @@ record StateSnapshots<A>(TrackedState<A> state) {
 
     /** Whether the class was compiled by a version of Casty that generates signatures. */
     private boolean hasSignatures() {
-        return state.fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN))
+        return IntStream.range(0, state.type.size())
+                        .anyMatch(field -> !state.signature(field).equals(Signatures.UNKNOWN))
                 || !state.type.behaviorSignature().equals(Signatures.UNKNOWN);
     }
 

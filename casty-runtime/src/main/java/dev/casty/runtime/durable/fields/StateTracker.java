@@ -24,6 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateTracker<A> {
     private final TrackedState<A> state;
-    private final ChangeDetector<A> detector;
+    private final BooleanSupplier hasLegacyPeers;
 
     /** Null once an instance has been restored. */
     private @Nullable StateLoader<A> loader;
@@ -50,7 +52,19 @@ public final class StateTracker<A> {
     public StateTracker(StateType<A> type, Surroundings surroundings, BooleanSupplier hasLegacyPeers) {
         state = new TrackedState<>(type, surroundings);
         loader = new StateLoader<>(state);
-        detector = new ChangeDetector<>(state, hasLegacyPeers);
+        this.hasLegacyPeers = hasLegacyPeers;
+    }
+
+    private ChangeDetector<A> detector() {
+        return new ChangeDetector<>(state, hasLegacyPeers);
+    }
+
+    /** Estimates the heap that change detection and the table of requests take. */
+    public long heapBytes() {
+        return state.fields.heapBytes()
+                + (state.parts != null && state.parts.hasRequests()
+                        ? state.parts.requests().heapBytes()
+                        : 0);
     }
 
     // ---- recovery
@@ -65,14 +79,21 @@ public final class StateTracker<A> {
 
     /** Whether every field has an encoded copy here. If not, restoring another instance must reread the journal. */
     public boolean isSelfContained() {
-        return state.fields.stream().allMatch(FieldTracker::isSelfContained);
+        return presentTrackers().allMatch(FieldTracker::isSelfContained);
+    }
+
+    private Stream<FieldTracker<A>> presentTrackers() {
+        return IntStream.range(0, state.fields.size())
+                .mapToObj(state.fields::ifPresent)
+                .filter(Objects::nonNull);
     }
 
     /** Whether the journal may have edits that Preview 5 can't replay, until a snapshot replaces them. */
     public boolean hasNewEdits() {
         // No stream, because this runs for every actor of a leaving node.
         for (int field = 0; field < state.fields.size(); field++) {
-            if (state.fields.get(field).hasNewEdits()) {
+            var tracker = state.fields.ifPresent(field);
+            if (tracker != null && tracker.hasNewEdits()) {
                 return true;
             }
         }
@@ -90,11 +111,11 @@ public final class StateTracker<A> {
                 ? List.<Runnable>of()
                 : state.fields.stream().map(each -> each.revertToLoaded(actor)).toList();
         state.fields.forEach(each -> each.restore(actor));
-        state.recorder.reset();
+        state.fields.resetRecorder();
         var stack = state.readBehaviors(actor, state.behaviors, state.storedBehaviorSignature);
         // Undo the side effects of the behaviors' constructors, which were persisted when they first ran.
         reverts.forEach(Runnable::run);
-        state.recorder.reset();
+        state.fields.resetRecorder();
         boolean hasStoredFields = !isDeleted() && state.fields.stream().anyMatch(FieldTracker::isStored);
         state.hasUnstoredValue =
                 hasStoredFields && state.fields.stream().anyMatch(each -> !each.isStored() && !each.isZero(actor));
@@ -168,7 +189,9 @@ public final class StateTracker<A> {
     /** With {@code ignoresReceipts}, new deduplication marks and stored replies alone don't count as a change. */
     public @Nullable ChangeEntry changes(
             A actor, List<Behavior> stack, @Nullable ChangeEntry pending, boolean ignoresReceipts) {
-        return detector.changes(actor, stack, pending, ignoresReceipts);
+        var changes = detector().changes(actor, stack, pending, ignoresReceipts);
+        state.fields.dropUnneeded();
+        return changes;
     }
 
     /**
@@ -178,17 +201,16 @@ public final class StateTracker<A> {
      */
     public void wrapAssigned(A actor, @Nullable Object message) {
         for (int field = 0; field < state.fields.size(); field++) {
-            if (state.fields.get(field) instanceof CollectionTracker<A> tracker) {
+            if (state.fields.unlessStillNull(field, actor) instanceof CollectionTracker<A> tracker) {
                 tracker.collection.wrapAssigned(actor, message);
             }
         }
-        state.recorder.reset();
+        state.fields.resetRecorder();
     }
 
     /** Whether a field or the behavior stack differs from the baseline, which stays. */
     public boolean hasChangedFields(A actor, List<Behavior> stack) {
-        return state.fields.stream().anyMatch(each -> each.change(actor) != null)
-                || state.encodeIfChanged(stack) != null;
+        return changedField(actor) != null || state.encodeIfChanged(stack) != null;
     }
 
     /** See {@link UncommittedChanges#encode}. */
@@ -204,11 +226,13 @@ public final class StateTracker<A> {
 
     /** Names the first field that has changed, or returns null. */
     public @Nullable String changedField(A actor) {
-        return state.fields.stream()
-                .filter(each -> each.change(actor) != null)
-                .map(FieldTracker::label)
-                .findFirst()
-                .orElse(null);
+        for (int field = 0; field < state.fields.size(); field++) {
+            var tracker = state.fields.unlessStillNull(field, actor);
+            if (tracker != null && tracker.change(actor) != null) {
+                return tracker.label();
+            }
+        }
+        return null;
     }
 
     /** Names the part that has changed, if no field has. */
@@ -277,7 +301,7 @@ public final class StateTracker<A> {
 
     /** See {@link ChangeDetector#tryToRestore}. */
     public boolean tryToRestore(List<Behavior> stack, List<Restored<?>> committed) {
-        return detector.tryToRestore(stack, committed);
+        return detector().tryToRestore(stack, committed);
     }
 
     /**
@@ -289,7 +313,7 @@ public final class StateTracker<A> {
      */
     public boolean rollBack(
             A actor, List<Behavior> stack, IntConsumer beforeRestore, Consumer<List<Restored<?>>> replaceStack) {
-        return detector.rollBack(actor, stack, beforeRestore, replaceStack);
+        return detector().rollBack(actor, stack, beforeRestore, replaceStack);
     }
 
     // ---- what is committed with an entry

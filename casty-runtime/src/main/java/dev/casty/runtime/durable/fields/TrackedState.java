@@ -15,7 +15,6 @@ import dev.casty.runtime.durable.format.StateSchema;
 import dev.casty.runtime.durable.json.JsonState;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
@@ -37,8 +36,7 @@ final class TrackedState<A> implements StateSchema {
 
     final StateType<A> type;
     final StateEncoder encoder;
-    final EditRecorder recorder = new EditRecorder();
-    final List<FieldTracker<A>> fields;
+    final FieldTrackers<A> fields;
     private final boolean isCustom;
 
     /** Present only if the class has a view. */
@@ -84,10 +82,7 @@ final class TrackedState<A> implements StateSchema {
         this.type = type;
         encoder = new StateEncoder(surroundings);
         isCustom = type.numberOf(StateType.CUSTOM) >= 0;
-        fields = new ArrayList<>(type.size());
-        for (int field = 0; field < type.size(); field++) {
-            fields.add(FieldTracker.of(type, field, encoder, recorder));
-        }
+        fields = new FieldTrackers<>(type, encoder);
         var view = type.view();
         row = view == null ? null : new ViewRowTracker<>(view);
         migration = type.version() > 1 ? new StateMigration(type, encoder) : null;
@@ -116,8 +111,12 @@ final class TrackedState<A> implements StateSchema {
     Supplier<QueryableState> queryable(A actor) {
         return type.queryable() == null
                 ? null
-                : () -> JsonState.of(
-                        type, field -> fields.get(field).valueUpTo(JsonState.MAX_FIELD_BYTES, actor), behaviors);
+                : () -> JsonState.of(type, field -> queryableValue(field, actor), behaviors);
+    }
+
+    private byte @Nullable [] queryableValue(int field, A actor) {
+        var tracker = fields.ifPresent(field);
+        return tracker == null ? FieldTracker.NIL : tracker.valueUpTo(JsonState.MAX_FIELD_BYTES, actor);
     }
 
     // ---- behaviors

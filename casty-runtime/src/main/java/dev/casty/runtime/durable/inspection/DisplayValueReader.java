@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /** Converts one serialized value to a {@link Value} for inspectors, truncated to about a screen or two. */
 final class DisplayValueReader extends ValueWalker<Value> {
-    private static final int MAX_ELEMENTS = 100;
+    static final int MAX_ELEMENTS = 100;
     private static final int MAX_CHARS = 1_000;
     private static final int MAX_BYTES = 64;
     private static final int MAX_VALUES = 2_000;

@@ -10,14 +10,11 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.runtime.durable.signature.Mark;
-import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.StateType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -89,11 +86,11 @@ public final class StateDisplay {
         }
     }
 
-    private static Value unreadable(RuntimeException cause) {
+    static Value unreadable(RuntimeException cause) {
         return new Value.Literal("can't be shown: " + cause.getMessage());
     }
 
-    private static String label(String signature) {
+    static String label(String signature) {
         return signature.equals(Signatures.UNKNOWN) ? "" : Signatures.label(signature);
     }
 
@@ -107,12 +104,14 @@ public final class StateDisplay {
             Stored stored, @Nullable ActorType<?, ?> running, Function<String, @Nullable ActorType<?, ?>> classes) {
         Function<String, @Nullable ActorType<?, ?>> own = running == null ? classes : any -> running;
         var state = new StoredState();
-        var steps = new ArrayDeque<Step>();
-        long number = stored.sequence() - stored.entries().size();
+        var previews = new FieldPreviews(state);
+        var steps = new ArrayList<Step>();
+        int later = stored.entries().size();
         for (var entry : stored.entries()) {
-            steps.add(step(++number, entry, state, own));
-            if (steps.size() > MAX_STEPS) {
-                steps.remove();
+            if (--later < MAX_STEPS) {
+                steps.add(step(stored.sequence() - later, entry, state, previews, own));
+            } else {
+                addOmitted(entry, state);
             }
         }
         return new StateHistory(
@@ -122,43 +121,28 @@ public final class StateDisplay {
                 PendingWorkReader.of(state.parts(), own.apply(state.type()), classes));
     }
 
+    private static void addOmitted(Entry entry, StoredState state) {
+        try {
+            state.add(entry.payload());
+        } catch (CodecException e) {
+            // The later steps show as much of the state as could be read.
+        }
+    }
+
     private static Step step(
-            long number, Entry entry, StoredState state, Function<String, @Nullable ActorType<?, ?>> classes) {
+            long number,
+            Entry entry,
+            StoredState state,
+            FieldPreviews previews,
+            Function<String, @Nullable ActorType<?, ?>> classes) {
         boolean isSnapshot = entry.kind() == Entry.Kind.SNAPSHOT;
         int bytes = entry.payload().length;
         try {
             var names = state.add(entry.payload()).fields();
             var type = classes.apply(state.type());
-            return new Step(
-                    number, isSnapshot, bytes, fields(state, names, type == null ? null : type.sensitive()), "");
+            return new Step(number, isSnapshot, bytes, previews.of(names, type == null ? null : type.sensitive()), "");
         } catch (CodecException e) {
             return new Step(number, isSnapshot, bytes, List.of(), "the entry can't be read: " + e.getMessage());
         }
-    }
-
-    /**
-     * Returns the current values of a stored state's fields or behaviors.
-     *
-     * @param sensitive the names to redact; null if the class is unknown, which redacts all values
-     */
-    public static List<StateField> fields(StoredState state, Set<String> names, @Nullable Set<String> sensitive) {
-        var hidden = sensitive == null ? names : sensitive;
-        return names.stream().map(name -> field(name, state, hidden)).toList();
-    }
-
-    private static StateField field(String name, StoredState state, Set<String> hidden) {
-        var signature = state.signature(name);
-        Value value;
-        if (hidden.contains(name) || MarkedType.parse(signature).is(Mark.SENSITIVE)) {
-            value = new Value.Hidden();
-        } else {
-            try {
-                var bytes = name.equals(StoredState.BEHAVIORS) ? state.behaviors() : state.value(name);
-                value = DisplayValueReader.read(bytes, signature, hidden);
-            } catch (RuntimeException e) {
-                value = unreadable(e);
-            }
-        }
-        return new StateField(name, label(signature), value);
     }
 }

@@ -272,10 +272,23 @@ public final class StoredState {
         return fields.getOrDefault(field, LOST).bytes();
     }
 
+    byte[] requireBase(String field) {
+        var base = base(field);
+        if (base.length == 0) {
+            throw new CodecException("its base value is lost, and only edits remain");
+        }
+        return base;
+    }
+
+    /** Like {@link #edits}, with one array for each entry. */
+    List<EntrySlice> editsOf(String field) {
+        return edits.getOrDefault(field, List.of());
+    }
+
     /** Returns the edits to a field since its last full value. */
     public byte[] edits(String field) {
         var all = new ByteArrayOutputStream();
-        edits.getOrDefault(field, List.of()).forEach(each -> all.writeBytes(each.bytes()));
+        editsOf(field).forEach(each -> all.writeBytes(each.bytes()));
         return all.toByteArray();
     }
 
@@ -285,10 +298,8 @@ public final class StoredState {
      * @throws CodecException if the base value is lost, or the edits can't be applied without the actor's class
      */
     public byte[] value(String field) {
-        var base = base(field);
-        if (base.length == 0) {
-            throw new CodecException("its base value is lost, and only edits remain");
-        } else if (!edits.containsKey(field)) {
+        var base = requireBase(field);
+        if (!edits.containsKey(field)) {
             return base;
         }
         var value = RawEdits.apply(base, edits(field));

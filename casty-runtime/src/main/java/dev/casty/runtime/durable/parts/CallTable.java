@@ -74,7 +74,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     }
 
     CallTable() {
-        super(OWN_PARTS + StoredReply.SIZE);
+        super(OWN_PARTS + StoredReply.SIZE, null);
     }
 
     /** Adds a call to the running handler's change. */

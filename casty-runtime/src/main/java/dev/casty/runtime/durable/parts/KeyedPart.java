@@ -4,6 +4,8 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.packed.PackedMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * A part of the state that maps keys to immutable values. A stored element is an array that begins with the key: the
  * value follows, or nothing if the key was removed. Confined to the actor's thread.
  *
- * @param <V> the type of the values, which are compared by identity
+ * @param <V> the type of the values
  */
 abstract class KeyedPart<V> implements StatePart {
     /** The approximate size of an element without its message or reply. */
     static final int ENTRY_BYTES = 128;
 
-    private final SequencedMap<String, V> values = new LinkedHashMap<>();
+    final PackedMap<V> values;
 
     /** The previous value of each key that the running handler has changed. */
     private final SequencedMap<String, @Nullable V> before = new LinkedHashMap<>();
@@ -31,7 +33,8 @@ abstract class KeyedPart<V> implements StatePart {
     private boolean isUrgent;
 
     /** Takes the number of array elements that {@link #write} writes. */
-    KeyedPart(int valueSize) {
+    KeyedPart(int valueSize, PackedMap.@Nullable Packing<V> packing) {
+        values = new PackedMap<>(packing);
         this.valueSize = valueSize;
     }
 
@@ -42,7 +45,7 @@ abstract class KeyedPart<V> implements StatePart {
     /** Called after every change to a key, including a rollback. */
     abstract void replaced(@Nullable V previous, @Nullable V current);
 
-    /** Called when a rollback has put a removed value back as the oldest one. */
+    /** Called when a rollback has put a removed value back. */
     void restored(V value) {}
 
     /** Called when a snapshot replaces the earlier entries. */
@@ -60,11 +63,13 @@ abstract class KeyedPart<V> implements StatePart {
 
     /** Returns a copy of the values, least recently changed first. */
     public List<V> all() {
-        return List.copyOf(values.values());
+        var all = new ArrayList<V>(values.size());
+        values.forEach((key, value) -> all.add(value));
+        return all;
     }
 
     public boolean isEmpty() {
-        return values.isEmpty();
+        return values.size() == 0;
     }
 
     /** Sets a key, or removes it if the value is null, as part of the running handler's change. */
@@ -89,10 +94,11 @@ abstract class KeyedPart<V> implements StatePart {
     /** Returns the previous value. */
     private @Nullable V replace(String key, @Nullable V value) {
         var previous = values.get(key);
-        if (previous != null && (value == null || !keepsPosition(previous, value))) {
+        if (value == null) {
             values.remove(key);
-        }
-        if (value != null) {
+        } else if (previous != null && keepsPosition(previous, value)) {
+            values.replace(key, value);
+        } else {
             values.put(key, value);
         }
         replaced(previous, value);
@@ -129,14 +135,18 @@ abstract class KeyedPart<V> implements StatePart {
         isUrgent = false;
         before.clear();
         unwritten.clear();
+        values.accept();
     }
 
     @Override
     public final void rollBack() {
         before.reversed().forEach((key, value) -> {
-            if (replace(key, value) == null && value != null) {
-                values.putFirst(key, value);
+            if (value != null && values.get(key) == null) {
+                values.restore(key, value);
+                replaced(null, value);
                 restored(value);
+            } else {
+                replace(key, value);
             }
         });
         before.clear();
@@ -145,7 +155,12 @@ abstract class KeyedPart<V> implements StatePart {
     @Override
     public final byte @Nullable [] snapshot(StateEncoder encoder) {
         snapshotTaken();
-        return encoder.encodeAll(values.entrySet(), (each, out) -> writeElement(each.getKey(), each.getValue(), out));
+        return isEmpty()
+                ? null
+                : encoder.encode(out -> {
+                    out.packArrayHeader(values.size());
+                    values.forEach((key, value) -> writeElement(key, value, out));
+                });
     }
 
     private byte @Nullable [] encode(Set<String> keys, StateEncoder encoder) {

@@ -109,7 +109,8 @@ public record PendingErasure(StateParts parts) {
             }
         }
         if (parts.hasRequests()) {
-            parts.requests().all().stream()
+            parts.requests()
+                    .withoutAnsweredIds()
                     .filter(RequestTable.Request::isCall)
                     .forEach(each -> messages.add(each.reply().value()));
         }

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class Reminders implements StatePart {
     private static final String FAILURE_KEY_PREFIX = "reminder ";
 
-    private final Map<String, Reminder> byName = new HashMap<>();
+    private final Map<String, Reminder> byName = HashMap.newHashMap(1);
     private final TreeSet<Reminder> inOrder = new TreeSet<>(Reminder.ORDER);
     /** The previous reminder for each name that the running handler has changed. */
-    private final Map<String, @Nullable Reminder> before = new LinkedHashMap<>();
+    private Map<String, @Nullable Reminder> before = Collections.emptyMap();
 
     private long lastNumber;
 
@@ -84,6 +85,7 @@ public final class Reminders implements StatePart {
     }
 
     private boolean change(String name, @Nullable Reminder current) {
+        before = before.isEmpty() ? LinkedHashMap.newLinkedHashMap(1) : before;
         var first = before.containsKey(name) ? before.remove(name) : byName.get(name);
         before.put(name, first); // moved to the end, because an entry lists reminders in firing order
         replace(name, current);
@@ -194,15 +196,13 @@ public final class Reminders implements StatePart {
 
     @Override
     public void accept() {
-        if (!before.isEmpty()) {
-            before.clear();
-        }
+        before = Collections.emptyMap();
     }
 
     @Override
     public void rollBack() {
         before.forEach(this::replace);
-        before.clear();
+        accept();
     }
 
     @Override

@@ -7,17 +7,23 @@ import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.durable.packed.PackedMap;
+import dev.casty.runtime.durable.packed.PackedValue;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the {@code once} requests and the calls that a durable actor has handled, with their replies. An entry is
  * written with the handler's change, and outlives the deletion of the state. Confined to the actor's thread.
+ *
+ * <p>The answered ids are {@linkplain AnsweredIds packed}, and their map orders them by age and by expiry. The indexes here have only the other
+ * entries.
  */
 public final class RequestTable extends KeyedPart<RequestTable.Request> {
     // The prefixes of the keys.
@@ -45,6 +51,10 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /** The size of the replies to {@code once} requests that a tombstone keeps even where entries must be small. */
     public static final long MIN_TOMBSTONE_REPLY_BYTES = 1 << 20;
 
+    // Measured sizes; see docs/decisions/memory-budget.md.
+    private static final int TABLE_BYTES = 1_100;
+    private static final int REQUEST_BYTES = 450;
+
     private static final StoredReply DISCARDED = StoredReply.none("");
     static final StoredReply ERASED = StoredReply.none(RequestStatus.ERASED);
 
@@ -58,6 +68,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     private final SequencedSet<String> withReply = new LinkedHashSet<>();
 
     private long replyBytes;
+
+    /** The size of the replies and notes that are not packed. */
+    private long unpackedReplyBytes;
 
     /** The earliest expiry time of a reply that has been removed here, but is still in an entry since the last snapshot. */
     private long staleSinceMillis = WakeTime.NEVER;
@@ -150,6 +163,10 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return reply.state() == StoredReply.State.NO_REPLY && reply.reason().isEmpty();
         }
 
+        private boolean isAnsweredId() {
+            return key.startsWith(ID) && !reply.isPending();
+        }
+
         boolean isImmediate() {
             return number == IMMEDIATE;
         }
@@ -166,8 +183,78 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
+    /** Packs an answered id into about 50 bytes, where its objects would take more than 400. */
+    private enum AnsweredIds implements PackedMap.Packing<Request> {
+        PACKING;
+
+        private record Shape(
+                long number,
+                long stamp,
+                String caller,
+                String message,
+                int signature,
+                StoredReply.State state,
+                String replyType,
+                String replySignature) {}
+
+        @Override
+        public String prefix() {
+            return ID;
+        }
+
+        @Override
+        public @Nullable PackedValue pack(Request request) {
+            if (!request.isAnsweredId()) {
+                return null;
+            }
+            var message = request.message();
+            var reply = request.reply();
+            var value = reply.value();
+            var shape = new Shape(
+                    request.number(),
+                    request.stamp(),
+                    request.caller(),
+                    message.type(),
+                    message.signature(),
+                    reply.state(),
+                    value.type(),
+                    value.signature());
+            return new PackedValue(
+                    request.expiresMillis(),
+                    message.content(),
+                    shape,
+                    value.bytes(),
+                    reply.reason(),
+                    reply.bytes() > 0);
+        }
+
+        @Override
+        public Request unpack(String key, PackedValue packed) {
+            var shape = (Shape) packed.shape();
+            var message = new Fingerprint(shape.message, shape.signature, packed.hash());
+            var value = new StoredMessage(shape.replyType, shape.replySignature, packed.bytes());
+            var reply = new StoredReply(shape.state, value, packed.text());
+            return new Request(key, shape.number, shape.stamp, packed.expiresMillis(), message, reply, shape.caller);
+        }
+    }
+
     RequestTable() {
-        super(OWN_PARTS + Fingerprint.SIZE + StoredReply.SIZE);
+        super(OWN_PARTS + Fingerprint.SIZE + StoredReply.SIZE, AnsweredIds.PACKING);
+    }
+
+    /** Estimates the heap that the table takes. */
+    public long heapBytes() {
+        return TABLE_BYTES + (long) REQUEST_BYTES * byExpiry.size() + unpackedReplyBytes + idBytes();
+    }
+
+    /** Returns the heap that the answered ids take. */
+    public long idBytes() {
+        return values.packedBytes();
+    }
+
+    /** Returns the entries other than answered ids, least recently changed first. */
+    public Stream<Request> withoutAnsweredIds() {
+        return values.objects();
     }
 
     private static int compareExpiry(Request first, Request second) {
@@ -209,13 +296,26 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             }
             return;
         }
-        var group = group(request.prefix());
-        while (group.size > limit
-                && !request.prefix().equals(SOURCE)
-                && !group.answered.isEmpty()
-                && !group.answered.getFirst().equals(request.key())) {
-            edit(group.answered.getFirst(), null);
+        var prefix = request.prefix();
+        while (sizeOf(prefix) > limit && !prefix.equals(SOURCE)) {
+            var oldest = oldestAnswered(prefix);
+            if (oldest == null || oldest.equals(request.key())) {
+                return;
+            }
+            edit(oldest, null);
         }
+    }
+
+    private int sizeOf(String prefix) {
+        return group(prefix).size + (prefix.equals(ID) ? values.packedSize() : 0);
+    }
+
+    private @Nullable String oldestAnswered(String prefix) {
+        if (prefix.equals(ID)) {
+            return values.firstPacked();
+        }
+        var answered = group(prefix).answered;
+        return answered.isEmpty() ? null : answered.getFirst();
     }
 
     /** Records that an answered request is stored as a row, and removes it from here if it was pending. */
@@ -253,9 +353,16 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
      */
     public void limitReplies(long maxBytes) {
         while (replyBytes > maxBytes) {
-            var oldest = Objects.requireNonNull(get(withReply.getFirst()), "request");
+            var oldest = Objects.requireNonNull(get(oldestWithReply()), "request");
             edit(oldest.key(), oldest.answered(DISCARDED, oldest.expiresMillis()));
         }
+    }
+
+    private String oldestWithReply() {
+        var id = values.firstWithPayload();
+        return id != null && (withReply.isEmpty() || values.precedes(id, withReply.getFirst()))
+                ? id
+                : withReply.getFirst();
     }
 
     /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */
@@ -299,14 +406,16 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     /** Returns the expiry time of the next id to be evicted, or {@link Long#MIN_VALUE} if there is none or no need. */
     public long oldestIdExpiryIfFull(int limit) {
-        var ids = group(ID);
-        var oldest = ids.size < limit || ids.answered.isEmpty() ? null : get(ids.answered.getFirst());
+        var key = sizeOf(ID) < limit ? null : oldestAnswered(ID);
+        var oldest = key == null ? null : get(key);
         return oldest == null ? Long.MIN_VALUE : oldest.expiresMillis();
     }
 
     /** Returns when the next request expires, or {@link WakeTime#NEVER}. */
     public long nextExpiryMillis() {
-        return byExpiry.isEmpty() ? WakeTime.NEVER : byExpiry.getFirst().expiresMillis();
+        return Math.min(
+                values.earliestExpiry(),
+                byExpiry.isEmpty() ? WakeTime.NEVER : byExpiry.getFirst().expiresMillis());
     }
 
     /** Sets how long an expired reply may stay in the journal before the actor is woken to remove it. */
@@ -332,12 +441,17 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     /** Returns when the table will be empty; zero if it is. */
     long emptyAtMillis() {
-        return byExpiry.isEmpty() ? 0 : byExpiry.getLast().expiresMillis();
+        return Math.max(
+                values.latestExpiry(),
+                byExpiry.isEmpty() ? 0 : byExpiry.getLast().expiresMillis());
     }
 
     /** Removes the expired requests, and returns whether there were any. */
     public boolean removeExpired(long nowMillis) {
         boolean hasExpired = nextExpiryMillis() <= nowMillis;
+        while (values.earliestExpiry() <= nowMillis) {
+            edit(Objects.requireNonNull(values.firstToExpire(), "id"), null);
+        }
         while (nextExpiryMillis() <= nowMillis) {
             edit(byExpiry.getFirst().key(), null);
         }
@@ -371,16 +485,29 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     void replaced(@Nullable Request previous, @Nullable Request current) {
         boolean moves = previous == null || current == null || !keepsPosition(previous, current);
         if (previous != null) {
-            byExpiry.remove(previous);
             removeFromIndexes(previous, moves);
         }
+        if (previous != null && hasLimitedReply(previous)) {
+            replyBytes -= previous.reply().bytes();
+            staleSinceMillis = Math.min(staleSinceMillis, previous.expiresMillis());
+        }
         if (current != null) {
-            byExpiry.add(current);
             addToIndexes(current);
+            replyBytes += hasLimitedReply(current) ? current.reply().bytes() : 0;
         }
     }
 
+    private static boolean hasLimitedReply(Request request) {
+        return request.reply().bytes() > 0
+                && (request.prefix().equals(ID) || request.prefix().equals(SOURCE));
+    }
+
     private void removeFromIndexes(Request request, boolean moves) {
+        if (request.isAnsweredId()) {
+            return;
+        }
+        byExpiry.remove(request);
+        unpackedReplyBytes -= request.reply().bytes();
         if (request.isCall()) {
             calls.remove(request);
             return;
@@ -390,13 +517,15 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         if (moves) {
             group.answered.remove(request.key());
         }
-        if (withReply.remove(request.key())) {
-            replyBytes -= request.reply().bytes();
-            staleSinceMillis = Math.min(staleSinceMillis, request.expiresMillis());
-        }
+        withReply.remove(request.key());
     }
 
     private void addToIndexes(Request request) {
+        if (request.isAnsweredId()) {
+            return;
+        }
+        byExpiry.add(request);
+        unpackedReplyBytes += request.reply().bytes();
         if (request.isCall()) {
             calls.add(request);
             return;
@@ -406,16 +535,14 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         if (!request.reply().isPending()) {
             group.answered.add(request.key());
         }
-        if (request.reply().bytes() > 0 && !request.prefix().equals(SKIPPED)) {
+        if (hasLimitedReply(request)) {
             withReply.add(request.key());
-            replyBytes += request.reply().bytes();
         }
     }
 
-    /** Otherwise a newer id would be evicted in its place, and could be handled again. */
     @Override
     void restored(Request request) {
-        if (!request.reply().isPending() && !request.isCall()) {
+        if (!request.reply().isPending() && !request.isCall() && !request.isAnsweredId()) {
             group(request.prefix()).answered.addFirst(request.key());
         }
     }

@@ -321,7 +321,8 @@ public record SagaNotes(StateParts parts) {
 
     private List<Request> withPrefix(String prefix) {
         return parts.hasRequests()
-                ? parts.requests().all().stream()
+                ? parts.requests()
+                        .withoutAnsweredIds()
                         .filter(each -> each.key().startsWith(prefix))
                         .toList()
                 : List.of();

@@ -1,19 +1,13 @@
 package dev.casty.runtime.durable.tracked;
 
-import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
-import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.durable.tracked.edit.Bytes;
-import dev.casty.runtime.durable.tracked.edit.EditReader;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.nio.ByteBuffer;
 
 /**
- * Applies stored edits to a stored collection without the actor's class. Keys, values and
- * elements stay encoded, and are equal if their bytes are.
+ * Applies stored edits to a stored collection without the actor's class, through a {@link RawCollection}.
  */
 public final class RawEdits {
     private RawEdits() {}
@@ -26,20 +20,9 @@ public final class RawEdits {
      * @throws CodecException if the edits can't be applied
      */
     public static byte[] apply(byte[] base, byte[] edits) {
-        var plain = OrderMarks.withPlainKeys(base);
-        var all = ByteBuffer.allocate(plain.length + edits.length)
-                .put(plain)
-                .put(edits)
-                .array();
-        var in = reader(all);
-        var out = Unpooled.buffer(all.length);
-        // Raw keys can't be compared, so a sorted collection is replayed on an unsorted one.
-        switch (in.nextType()) {
-            case MAP -> replayOnMap(in, Bytes.codec(all), new Packer(out));
-            case ARRAY -> replayOnArray(in, Bytes.codec(all), new Packer(out));
-            default -> throw new CodecException("the edited value is not a collection");
-        }
-        var result = ByteBufUtil.getBytes(out);
+        var collection = RawCollection.of(base);
+        collection.apply(edits);
+        var result = collection.encode(collection.head(Integer.MAX_VALUE));
         return OrderMarks.isAt(base, 0) ? OrderMarks.marked(result) : result;
     }
 
@@ -56,25 +39,6 @@ public final class RawEdits {
                     "a large collection whose first key is longer than 64 KiB can't record its ordering");
         }
         return result;
-    }
-
-    private static void replayOnArray(Unpacker in, Codec<Bytes> raw, Packer out) {
-        var codec = Codecs.list(raw);
-        var elements = new RawElements(in.unpack(codec), raw);
-        while (in.hasRemaining()) {
-            EditReader.replay(in, elements::replayNext);
-        }
-        codec.write(out, elements.current());
-    }
-
-    private static void replayOnMap(Unpacker in, Codec<Bytes> raw, Packer out) {
-        var codec = Codecs.linkedHashMap(raw, raw);
-        var map = in.unpack(codec);
-        var tracked = (TrackedCollection) TrackedCollection.ofMap(map, raw, raw);
-        while (in.hasRemaining()) {
-            tracked.replay(in);
-        }
-        codec.write(out, map);
     }
 
     /** Concatenates several arrays of edits into one. */

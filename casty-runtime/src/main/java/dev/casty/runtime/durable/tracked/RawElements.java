@@ -16,8 +16,10 @@ import java.util.Map;
  */
 final class RawElements {
 
+    /** For so few values, a search is faster than hashing every element. */
+    private static final int MAX_SEARCHED_REMOVALS = 8;
+
     private final List<Bytes> elements;
-    private final Codec<Bytes> codec;
 
     /** How many leading elements are gone. Removing them one at a time would take quadratic time for a queue. */
     private int head;
@@ -25,12 +27,11 @@ final class RawElements {
     /** How often each value has been removed, which is also applied in bulk. */
     private final Map<Bytes, Integer> removals = new HashMap<>();
 
-    RawElements(List<Bytes> elements, Codec<Bytes> codec) {
+    RawElements(List<Bytes> elements) {
         this.elements = elements;
-        this.codec = codec;
     }
 
-    void replayNext(EditReader in) {
+    void replayNext(EditReader in, Codec<Bytes> codec) {
         int opcode = in.opcode();
         switch (opcode) {
             case IndexedEdit.APPEND -> elements.add(in.value(codec));
@@ -51,6 +52,9 @@ final class RawElements {
     /** Returns a modifiable view of the elements after all edits so far. */
     List<Bytes> current() {
         var current = elements.subList(head, elements.size());
+        if (removals.size() <= MAX_SEARCHED_REMOVALS) {
+            removals.entrySet().removeIf(each -> each.getValue() == 1 && current.remove(each.getKey()));
+        }
         if (!removals.isEmpty()) {
             current.removeIf(this::takeRemoval);
         }

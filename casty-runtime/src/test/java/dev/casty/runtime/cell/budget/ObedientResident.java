@@ -21,8 +21,13 @@ final class ObedientResident extends Resident {
     }
 
     @Override
-    protected boolean isUrgent(long waitedNanos) {
+    protected boolean isUrgent(long waitedNanos, boolean isOverloaded) {
         return false;
+    }
+
+    @Override
+    protected long timeoutNanos() {
+        return Long.MAX_VALUE;
     }
 
     @Override
@@ -37,6 +42,6 @@ final class ObedientResident extends Resident {
 
     @Override
     protected void evict(boolean isLastResort) {
-        budget.remove(this, true);
+        budget.removeEvicted(this, 0);
     }
 }

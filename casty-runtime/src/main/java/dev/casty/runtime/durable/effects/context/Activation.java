@@ -73,7 +73,7 @@ public final class Activation {
     /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
     public boolean isThrottled;
 
-    private final Set<ActivationTimer> timers = new HashSet<>();
+    private final Set<ActivationTimer> timers = HashSet.newHashSet(1);
     private volatile boolean isClosed;
 
     private @Nullable RelayCompaction compaction;

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.StoredRetry;
 import dev.casty.spi.ActorType;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class FailureTracker {
     private final SystemEffects system;
     private final Map<String, Failing> failing = new LinkedHashMap<>();
     /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
-    private final Map<String, Failing> inherited = new HashMap<>();
+    private final Map<String, Failing> inherited;
 
     private final boolean wasEvicted;
     private volatile boolean isEvicted;
@@ -79,6 +80,7 @@ public final class FailureTracker {
         var previous = system.registry.take(path);
         var known = previous == null ? Map.<String, Failing>of() : previous.history();
         wasEvicted = previous != null && previous.isEvicted;
+        inherited = known.isEmpty() && retries.isEmpty() ? Collections.emptyMap() : new HashMap<>();
         if (!wasEvicted) {
             inherited.putAll(known);
         }

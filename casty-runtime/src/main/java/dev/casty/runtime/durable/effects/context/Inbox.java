@@ -24,7 +24,7 @@ public final class Inbox {
     private final Map<Object, InboxItem> items = new LinkedHashMap<>();
 
     /** The channels with an item that waits. */
-    private final Set<Long> heldBack = new HashSet<>();
+    private Set<Long> heldBack = Set.of();
 
     Inbox(Activation activation) {
         this.activation = activation;
@@ -61,7 +61,7 @@ public final class Inbox {
     /** Offers the items that wait, in order. */
     public void resume() {
         if (activation.canHandle()) {
-            heldBack.clear();
+            heldBack = Set.of();
         }
         if (!items.isEmpty()) {
             List.copyOf(items.values()).forEach(this::attempt);
@@ -104,9 +104,14 @@ public final class Inbox {
         } else if (!item.isPending() || item.endsWithoutHandler()) {
             remove(item.source);
         } else if (holdsBack(item.channels()) || !tryToQueue(item)) {
-            heldBack.addAll(item.channels());
+            holdBack(item);
         }
         item.moved();
+    }
+
+    private void holdBack(InboxItem item) {
+        heldBack = heldBack.isEmpty() ? new HashSet<>() : heldBack;
+        heldBack.addAll(item.channels());
     }
 
     private boolean tryToQueue(InboxItem item) {
@@ -155,7 +160,7 @@ public final class Inbox {
         var attempts = cause instanceof RequiredComponentException // a release with the component will handle it
                 ? activation.failures.missed(subject, cause)
                 : activation.failures.failed(subject, policy, isLast, cause);
-        heldBack.addAll(item.channels());
+        holdBack(item);
         if (attempts.isExhausted()) {
             giveUp(item, cause, attempts.total());
         } else if (item.waitsHere()) {

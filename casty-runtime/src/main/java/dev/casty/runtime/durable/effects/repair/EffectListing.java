@@ -106,7 +106,7 @@ public final class EffectListing {
             parts.calls().all().forEach(this::addCall);
         }
         if (parts.hasUnannouncedReplies()) {
-            parts.requests().all().stream().filter(Request::isUnannounced).forEach(this::addDeferredReply);
+            parts.requests().withoutAnsweredIds().filter(Request::isUnannounced).forEach(this::addDeferredReply);
         }
         if (parts.hasStash()) {
             for (var each : parts.stash().items()) {

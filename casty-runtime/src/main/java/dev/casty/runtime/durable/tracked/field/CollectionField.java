@@ -63,6 +63,11 @@ public final class CollectionField<A> {
         return committed;
     }
 
+    /** Whether that value is null, and no other has been seen since. */
+    public boolean isNull() {
+        return committed == null && shared == null;
+    }
+
     /** Returns that value if it is a wrapper whose log belongs to this actor, and otherwise null. */
     public @Nullable TrackedCollection wrapper() {
         return isWrappable && recorder.owns(committed) ? (TrackedCollection) committed : null;

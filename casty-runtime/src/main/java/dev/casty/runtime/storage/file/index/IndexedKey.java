@@ -24,7 +24,7 @@ public class IndexedKey extends DueTimeHeap.Timed {
 
     public long sequence;
     /** Sorted by sequence number and piece. */
-    final List<RecordPosition> entries = new ArrayList<>();
+    final List<RecordPosition> entries = new ArrayList<>(2);
     /** An upper bound for the sequence numbers in {@code entries}. */
     private long newest;
     /** The total length of the records. */

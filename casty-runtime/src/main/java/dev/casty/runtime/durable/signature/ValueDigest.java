@@ -1,9 +1,6 @@
-package dev.casty.runtime.durable.fields;
+package dev.casty.runtime.durable.signature;
 
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.runtime.durable.signature.TypeShape;
-import dev.casty.runtime.durable.signature.ValueWalker;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -21,7 +18,7 @@ import java.util.function.Supplier;
  * unordered collections, the scale of a {@code BigDecimal}, and the rounding errors of floating-point
  * arithmetic, so that 0.1 + 0.2 euros survive a conversion to cents.
  */
-final class ValueDigest extends ValueWalker<String> {
+public final class ValueDigest extends ValueWalker<String> {
     private static final MathContext DOUBLE_DIGITS = new MathContext(12);
     private static final MathContext FLOAT_DIGITS = new MathContext(6);
 
@@ -32,8 +29,8 @@ final class ValueDigest extends ValueWalker<String> {
         super(in, Integer.MAX_VALUE);
     }
 
-    /** Reads a value whose collections are ordered as in {@link StoredField#orders}. */
-    static String of(Unpacker in, String signature, String orders) {
+    /** Reads a value whose collections are ordered as {@code orders} says. */
+    public static String of(Unpacker in, String signature, String orders) {
         var type = Signatures.parse(signature);
         var collections = new ArrayList<TypeShape>();
         addCollections(type, collections, new HashSet<>());
