@@ -50,6 +50,16 @@ final class Coverage {
         count("steps", trace.all(StepBegan.class).size());
         count("repairs", trace.all(Repaired.class).size());
         count("respawns", trace.all(Observation.Respawned.class).size());
+        var floods = trace.all(Observation.Flooded.class);
+        count(
+                "requests in floods",
+                floods.stream().mapToLong(Observation.Flooded::requests).sum());
+        count(
+                "shed requests",
+                floods.stream().mapToLong(Observation.Flooded::shed).sum());
+        count(
+                "withdrawn calls",
+                floods.stream().mapToLong(Observation.Flooded::withdrawn).sum());
     }
 
     /** Counts the items of {@link StoredBytes}. */

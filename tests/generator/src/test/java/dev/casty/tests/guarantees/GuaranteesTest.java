@@ -1,6 +1,7 @@
 package dev.casty.tests.guarantees;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
@@ -43,6 +44,15 @@ class GuaranteesTest {
 
         Seeds.checkSample(
                 seeds, () -> assertThat(coverage.of("committed errands")).isPositive());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "HANDOVER", mode = EnumSource.Mode.EXCLUDE)
+    void noShedOrWithdrawnRequestTakesEffect(Storage storage) {
+        int seeds = storage.isCluster() ? Depth.of(0, 3, 400) : Depth.of(0, 8, 400);
+        assumeTrue(seeds > 0, "compiling the older release takes seconds");
+
+        search(requiring(Feature.OVERLOAD), storage, seeds);
     }
 
     @Test

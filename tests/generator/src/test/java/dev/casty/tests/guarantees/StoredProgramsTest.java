@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Isolated("redirects Casty's log")
 class StoredProgramsTest {
     private static final Path RESOURCES = Path.of("src/test/resources/regressions");
+
+    /** A race that one seed hits is missed as soon as the timing changes, so a program may ask for several. */
+    private static final Pattern SCHEDULES = Pattern.compile("# schedules: (\\d+)");
 
     /** Returns those whose names start with {@code -Dcasty.program}. */
     static List<String> regressions() throws IOException {
@@ -37,12 +41,17 @@ class StoredProgramsTest {
     @ParameterizedTest
     @MethodSource("regressions")
     void aProgramThatOnceFailedKeepsTheGuarantees(String name) throws IOException {
-        var program = Notation.parse(Files.readString(RESOURCES.resolve(name + ".txt")));
+        var text = Files.readString(RESOURCES.resolve(name + ".txt"));
+        var program = Notation.parse(text);
+        var schedules = SCHEDULES.matcher(text);
 
-        for (var defaults : EnumSet.of(program.defaults(), Defaults.NEWEST)) {
-            assertThat(Checker.violations(program.withDefaults(defaults)))
-                    .as("the violations with %s", defaults)
-                    .isEmpty();
+        for (int left = schedules.find() ? Integer.parseInt(schedules.group(1)) : 1; left > 0; left--) {
+            for (var defaults : EnumSet.of(program.defaults(), Defaults.NEWEST)) {
+                assertThat(Checker.violations(program.withDefaults(defaults)))
+                        .as("the violations with %s and the seed %d", defaults, program.seed())
+                        .isEmpty();
+            }
+            program = program.withSeed(program.seed() + 2); // its parity selects the wire protocols
         }
     }
 }

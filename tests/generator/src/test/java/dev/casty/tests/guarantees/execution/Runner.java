@@ -64,6 +64,7 @@ public final class Runner {
     private final Prober prober;
     private final Shopkeeper shopkeeper;
     private final Banker banker;
+    private final Flooder flooder;
     private final World world;
     private final Set<Kind> kinds;
 
@@ -79,7 +80,8 @@ public final class Runner {
         application = new Application(deployment, world);
         shopkeeper = new Shopkeeper(deployment, world, report);
         banker = new Banker(deployment, world);
-        timeline = new Timeline(deployment, application, shopkeeper, banker, world);
+        flooder = new Flooder(deployment, world);
+        timeline = new Timeline(deployment, application, shopkeeper, banker, flooder, world);
         prober = new Prober(deployment, application, recorder);
     }
 
@@ -186,6 +188,7 @@ public final class Runner {
         var trace = recorder.trace();
         var audits = new ArrayList<Observation>(shopkeeper.audit(trace));
         audits.addAll(banker.audit(trace));
+        audits.addAll(flooder.audit());
         if (!audits.isEmpty()) {
             // The audit takes time and may restart the node, so the workers' leftovers are not checked.
             return new Trace(

@@ -26,6 +26,7 @@ final class Timeline {
     private final World world;
     private final Shopkeeper shopkeeper;
     private final Banker banker;
+    private final Flooder flooder;
     private final Operator operator;
     private final Rollout rollout;
     private final List<Active> active = new ArrayList<>();
@@ -34,8 +35,15 @@ final class Timeline {
     /** The tasks that send the {@code once} requests again. */
     private final List<Runnable> repetitions = new ArrayList<>();
 
-    Timeline(Deployment deployment, Application application, Shopkeeper shopkeeper, Banker banker, World world) {
+    Timeline(
+            Deployment deployment,
+            Application application,
+            Shopkeeper shopkeeper,
+            Banker banker,
+            Flooder flooder,
+            World world) {
         this.banker = banker;
+        this.flooder = flooder;
         this.shopkeeper = shopkeeper;
         this.deployment = deployment;
         this.application = application;
@@ -85,6 +93,7 @@ final class Timeline {
             case Action.Bank errand -> banker.start(application.node(errand.node()), errand);
             case Action.Atomic atomic -> application.transact(atomic);
             case Action.Step step -> step(step);
+            case Action.Flood flood -> flood(flood);
             case Action.Budget budget -> deployment.memoryBudget(budget.bytes());
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
@@ -129,6 +138,13 @@ final class Timeline {
             application.once(ask).run();
         } else {
             perform(step.action());
+        }
+    }
+
+    private void flood(Action.Flood flood) {
+        for (int left = flood.requests(); left > 0; left--) {
+            flooder.request(flood);
+            advanceTo(now() + flood.gapMillis());
         }
     }
 

@@ -156,7 +156,9 @@ public enum Kind {
     /** A handler that returned a failed stage was committed or rolled back, against the promise of its defaults. */
     FAILED_STAGE_MISHANDLED(29),
     /** A program has another outcome, or another order between two actors, in one process with a journal in memory. */
-    DIFFERS_FROM_ONE_PROCESS(30);
+    DIFFERS_FROM_ONE_PROCESS(30),
+    /** A request of a flood has taken effect twice, or although it was shed or withdrawn. */
+    OVERLOAD_MISHANDLED(33);
 
     private final int rule;
 

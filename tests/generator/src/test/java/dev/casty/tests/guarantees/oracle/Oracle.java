@@ -136,6 +136,7 @@ public final class Oracle {
             case ERASURE -> Kind.ERASURE_INCOMPLETE;
             case SAGA -> Kind.SAGA_INCOMPLETE;
             case BANK -> Kind.BANK_INCONSISTENT;
+            case OVERLOAD -> Kind.OVERLOAD_MISHANDLED;
         };
         return Violation.of(kind, "%s", audit);
     }

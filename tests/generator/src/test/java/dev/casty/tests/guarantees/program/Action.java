@@ -77,6 +77,14 @@ public sealed interface Action {
         public static final int MILLIS = 2_000;
     }
 
+    /**
+     * Makes requests at a fixed interval, each to the next of some stalls, without waiting for them.
+     *
+     * @param busyMillis how long each keeps its stall busy
+     */
+    record Flood(Way way, int requests, int gapMillis, int stalls, int busyMillis, int timeoutMillis)
+            implements Action {}
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

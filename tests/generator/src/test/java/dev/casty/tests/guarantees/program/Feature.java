@@ -75,8 +75,10 @@ public enum Feature {
     /** In a cluster, a spawn that immediately follows the deletion of its name. */
     RESPAWN,
     /** Makes the program {@linkplain Program#isSerial serial}, which excludes most other features and faults. */
-    SERIAL;
+    SERIAL,
+    /** Makes a program of nothing but floods and faults. It is never chosen at random. */
+    OVERLOAD;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
-    public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, SERIAL));
+    public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, OVERLOAD));
 }

@@ -71,6 +71,9 @@ public final class Generator {
     /** Generates a program that has the required features, which must be among {@link Feature#ADDED}. */
     public static Program generate(
             Storage storage, long seed, Set<Feature> features, Set<Fault> faults, Set<Feature> required) {
+        if (required.contains(Feature.OVERLOAD)) {
+            return new FloodGenerator(storage, seed, faults).program();
+        }
         var generator = new Generator(storage, seed, features, faults, required);
         if (generator.added.contains(Feature.SERIAL)) {
             return new StepGenerator(storage, seed).program();
@@ -112,6 +115,7 @@ public final class Generator {
     private static List<Feature> addedFeatures(long seed, Set<Feature> permitted, Set<Feature> required) {
         var random = new SplittableRandom(~seed).split();
         return Feature.ADDED.stream()
+                .filter(each -> each != Feature.OVERLOAD)
                 .sorted()
                 .filter(each -> required.contains(each)
                         || (each == Feature.SERIAL

@@ -132,6 +132,10 @@ public record Program(
         return new Program(storage, other, seed, newArguments, actors, actions);
     }
 
+    public Program withSeed(long other) {
+        return new Program(storage, defaults, other, newArguments, actors, actions);
+    }
+
     public Program on(Storage other) {
         return new Program(other, defaults, seed, newArguments, actors, actions);
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Builds each release on first use, in a temporary folder that is deleted when the JVM exits. Thread-safe. */
 final class Loaders {
@@ -35,10 +36,23 @@ final class Loaders {
     }
 
     private ReleaseLoader load(Release release, Defaults defaults, Style style) throws IOException {
-        boolean isPrecompiled = release == Release.FIRST && defaults == Defaults.NEWEST && style == Style.ORIGINAL;
-        var classes = isPrecompiled ? Files.createTempDirectory(root, "first") : compile(release, defaults, style);
-        copyListings(isPrecompiled, Files.createDirectories(classes.resolve(ACTOR_LISTINGS)));
-        return new ReleaseLoader(!isPrecompiled, classes);
+        if (release == Release.OLDER) {
+            var stalls = new Sources(ReleaseLoader.STALLS).files();
+            return loaderOf(
+                    ReleaseLoader.STALLS,
+                    new Project(root, Defaults.V2)
+                            .compile(stalls)
+                            .requireSuccess()
+                            .folder());
+        } else if (release == Release.FIRST && defaults == Defaults.NEWEST && style == Style.ORIGINAL) {
+            return loaderOf(null, Files.createTempDirectory(root, "first"));
+        }
+        return loaderOf(ReleaseLoader.PACKAGE, compile(release, defaults, style));
+    }
+
+    private static ReleaseLoader loaderOf(@Nullable String ownPackage, Path classes) throws IOException {
+        copyListings(ownPackage, Files.createDirectories(classes.resolve(ACTOR_LISTINGS)));
+        return new ReleaseLoader(ownPackage, classes);
     }
 
     /** The schema check would demand a stable name for each message of the one-way release. */
@@ -65,11 +79,11 @@ final class Loaders {
     }
 
     /** Lists the checker's actors that the release takes from the classes of the tests. */
-    private static void copyListings(boolean isPrecompiled, Path target) throws IOException {
+    private static void copyListings(@Nullable String ownPackage, Path target) throws IOException {
         var folder = ReleaseLoader.testClasses().resolve(ACTOR_LISTINGS);
         try (var listings = Files.newDirectoryStream(folder, "*.guarantees.*")) {
             for (var each : listings) {
-                if (isPrecompiled || !each.getFileName().toString().startsWith(ReleaseLoader.PACKAGE)) {
+                if (ownPackage == null || !each.getFileName().toString().startsWith(ownPackage)) {
                     Files.copy(each, target.resolve(each.getFileName()));
                 }
             }

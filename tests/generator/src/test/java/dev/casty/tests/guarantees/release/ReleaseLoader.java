@@ -12,6 +12,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The class loader of a release. A node runs the release of the thread that starts it.
@@ -23,15 +24,20 @@ public final class ReleaseLoader extends ApplicationLoader {
     /** The package whose classes differ between releases. */
     public static final String PACKAGE = "dev.casty.tests.guarantees.actors";
 
+    /** The package that differs in {@link Release#OLDER}. */
+    public static final String STALLS = "dev.casty.tests.guarantees.stalls";
+
     static final String LISTINGS = "META-INF/casty/";
     private static final Loaders LOADERS = new Loaders();
 
-    private final boolean hasOwnActors;
+    /** The package that this release has compiled itself, or null. */
+    private final @Nullable String ownPackage;
+
     private final Map<String, List<URL>> resources = new ConcurrentHashMap<>();
 
-    ReleaseLoader(boolean hasOwnActors, Path folder) {
+    ReleaseLoader(@Nullable String ownPackage, Path folder) {
         super(folder);
-        this.hasOwnActors = hasOwnActors;
+        this.ownPackage = ownPackage;
     }
 
     public static ReleaseLoader of(Release release, Defaults defaults, Style style) {
@@ -53,7 +59,7 @@ public final class ReleaseLoader extends ApplicationLoader {
     /** Never falls back on the first release, which has the classes that the others have renamed. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!hasOwnActors || !name.startsWith(PACKAGE)) {
+        if (ownPackage == null || !name.startsWith(ownPackage)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

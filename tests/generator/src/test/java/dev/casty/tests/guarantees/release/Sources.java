@@ -20,9 +20,11 @@ final class Sources {
 
     /** Reads the first release. */
     Sources() throws IOException {
-        var folder = ReleaseLoader.testClasses()
-                .resolve("../../src/test/java")
-                .resolve(ReleaseLoader.PACKAGE.replace('.', '/'));
+        this(ReleaseLoader.PACKAGE);
+    }
+
+    Sources(String packageName) throws IOException {
+        var folder = ReleaseLoader.testClasses().resolve("../../src/test/java").resolve(packageName.replace('.', '/'));
         try (var files = Files.newDirectoryStream(folder, "[A-Z]*.java")) {
             for (var file : files) {
                 texts.put(file.getFileName().toString().replace(".java", ""), Files.readString(file));

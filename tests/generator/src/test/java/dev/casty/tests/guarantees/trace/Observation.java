@@ -260,7 +260,10 @@ public sealed interface Observation {
     /** The bank's history is right, and has this many operations that are known to have been committed. */
     record Banked(Moment at, long committed) implements Observation {}
 
-    /** A property that an audit of the shop or the bank checks. */
+    /** The floods had this many requests, of which some were shed or withdrawn. */
+    record Flooded(Moment at, int requests, long shed, long withdrawn) implements Observation {}
+
+    /** A property that an audit of the shop, the bank or the stalls checks. */
     enum Aspect {
         ACKNOWLEDGED_TRADE,
         VIEW,
@@ -268,11 +271,12 @@ public sealed interface Observation {
         PROJECTION,
         ERASURE,
         SAGA,
-        BANK
+        BANK,
+        OVERLOAD
     }
 
     /**
-     * The shop or the bank was audited at the end of a run. The expected value follows from the actors' states and
+     * The shop, the bank or the stalls were audited at the end of a run. The expected value follows from the actors' states and
      * their replies.
      */
     record Audited(Moment at, Aspect aspect, String subject, Object expected, Object actual) implements Observation {}

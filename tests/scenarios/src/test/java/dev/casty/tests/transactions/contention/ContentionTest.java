@@ -53,7 +53,7 @@ class ContentionTest {
     /** These seeds catch the seeded bugs, with these versions. */
     @Test
     void theFixedSeedsPass() throws ReflectiveOperationException {
-        for (long seed = 1; seed <= 60; seed++) {
+        for (long seed = 1; seed <= 150; seed++) {
             run("database", seed, seed % 2 == 0);
         }
     }

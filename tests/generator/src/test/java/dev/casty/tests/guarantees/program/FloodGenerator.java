@@ -1,0 +1,67 @@
+package dev.casty.tests.guarantees.program;
+
+import dev.casty.tests.fixtures.Defaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Generates a program of floods, each of which overloads one actor or the journal, and is hit by a fault halfway through. */
+final class FloodGenerator {
+    /** More than a flood has requests, so that each activates another stall. With the first number, later floods reuse them. */
+    private static final List<Integer> MANY_STALLS = List.of(150, 1_000);
+
+    private static final List<Fault> FAULTS = List.of(
+            Fault.CRASH,
+            Fault.CRASH,
+            Fault.RESTART,
+            Fault.CLOCK_JUMP,
+            Fault.CLOCK_JUMP,
+            Fault.PAUSE,
+            Fault.PARTITION,
+            Fault.LATE_COMMITS);
+
+    private final Storage storage;
+    private final long seed;
+    private final Choices choices;
+    private final List<Fault> faults;
+    private final List<Action> actions = new ArrayList<>();
+
+    FloodGenerator(Storage storage, long seed, Set<Fault> permitted) {
+        this.storage = storage;
+        this.seed = seed;
+        choices = new Choices(seed, Feature.OVERLOAD);
+        faults = FAULTS.stream()
+                .filter(each -> permitted.contains(each) && each.appliesTo(storage))
+                .toList();
+    }
+
+    Program program() {
+        actions.add(new Action.Wait(storage.isCluster() ? (int) Program.REBALANCING_MILLIS : 0));
+        for (int left = choices.between(2, 3); left > 0; left--) {
+            if (choices.oneIn(3)) {
+                var release = choices.oneIn(4) ? Release.FIRST : Release.OLDER;
+                actions.add(new Action.Deploy(release, storage.isOneProcess(), choices.oneIn(2)));
+            }
+            addFlood();
+            actions.add(new Action.Wait(choices.between(0, 4_000)));
+        }
+        return new Program(storage, Defaults.NEWEST, seed, false, List.of(), List.copyOf(actions));
+    }
+
+    private void addFlood() {
+        var way = choices.oneOf(List.of(Way.ASK, Way.ONCE, Way.ONCE, Way.CALL));
+        boolean isOfActivations = way != Way.CALL && !choices.oneIn(3);
+        var half = isOfActivations
+                ? new Action.Flood(
+                        way, 70, choices.between(1, 4), choices.oneOf(MANY_STALLS), 0, choices.between(150, 600))
+                : new Action.Flood(way, 40, choices.between(8, 16), 1, 40, choices.between(150, 600));
+        if (isOfActivations) {
+            actions.add(new Action.Inject(Fault.SLOW_DISK, choices.node(), 2_000));
+        }
+        actions.add(half);
+        if (!faults.isEmpty() && !choices.oneIn(3)) {
+            actions.add(new Action.Inject(choices.oneOf(faults), choices.node(), choices.between(1, 3_000)));
+        }
+        actions.add(half);
+    }
+}
