@@ -6,9 +6,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.time.LoadWindow;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.Queue;
-import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -24,9 +22,7 @@ final class ActivationGate {
     private final LoadWindow window = new LoadWindow();
     private final Queue<Activation> waiting = new ArrayDeque<>();
 
-    /** The loads in flight, oldest first, with their start times. */
-    private final SequencedMap<Activation, Long> loads = new LinkedHashMap<>();
-
+    private int loads;
     private boolean isAdmitting;
     private boolean isStallCheckDue;
 
@@ -47,10 +43,8 @@ final class ActivationGate {
             return;
         }
         var activation = new Activation(target, timeout, start, callback);
-        if (!loads.isEmpty()) {
-            window.checkOldest(loop.nanoTime() - loads.firstEntry().getValue(), loads.size());
-        }
-        if (waiting.isEmpty() && !window.isFull(loads.size())) {
+        window.requested(loads, loop.nanoTime());
+        if (waiting.isEmpty() && !window.isFull(loads)) {
             start(activation);
         } else {
             waiting.add(activation);
@@ -60,14 +54,14 @@ final class ActivationGate {
 
     private void start(Activation activation) {
         long startNanos = loop.nanoTime();
-        loads.put(activation, startNanos);
+        loads++;
         activation.start.accept(outcome -> {
             long now = loop.nanoTime();
             if (outcome instanceof Outcome.Running) {
-                window.completed(now - startNanos, TimeUnit.NANOSECONDS.convert(activation.timeout), loads.size(), now);
+                window.completed(now - startNanos, TimeUnit.NANOSECONDS.convert(activation.timeout), loads, now);
             }
-            loads.remove(activation);
-            if (loads.isEmpty() && waiting.isEmpty()) {
+            loads--;
+            if (loads == 0 && waiting.isEmpty()) {
                 window.reset();
             }
             activation.callback.accept(outcome);
@@ -81,7 +75,7 @@ final class ActivationGate {
         }
         isAdmitting = true;
         try {
-            while (!waiting.isEmpty() && !window.isFull(loads.size())) {
+            while (!waiting.isEmpty() && !window.isFull(loads)) {
                 var next = waiting.remove();
                 if (next.target.shedAndCancelLookup(window.requiredNanos())) {
                     onCanceled.accept(next.target);

@@ -3,16 +3,20 @@ package dev.casty.runtime.time;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the loads in flight while they slow each other down. Without a limit, a flood of activations queues in the journal, where
- * nothing can be shed, and each state arrives after its ask has timed out. Not thread-safe.
+ * Limits the loads in flight once the journal can't complete them in time. Without a limit, a flood of activations queues in the
+ * journal, where nothing can be shed, and each state arrives after its ask has timed out. Not thread-safe.
  *
- * <p>There is no limit until a load is <i>slow</i>: it has taken a good part of its caller's timeout, and twice as long as the fastest
- * one. A burst, or a journal that is always slow, is therefore not held back. Each slow load then lowers the limit by one, and
- * each other load raises it. The limit ends when no load is left.
+ * <p>There is no limit until the loads in flight exceed the {@link LoadCapacity}. Latency alone proves nothing, because a distant or
+ * erratic journal may have capacity to spare. From then on, each <i>slow</i> load lowers the limit, and each other load raises
+ * it. A load is slow if it takes a good part of its caller's timeout, and much longer than one that doesn't queue. The limit ends when no
+ * load is left.
  */
 public final class LoadWindow {
+    /** So few loads don't queue, so they show the journal's own latency. */
     private static final int MIN_LOADS = 16;
-    private static final int UNLIMITED = Integer.MAX_VALUE;
+
+    private static final double UNLIMITED = Double.POSITIVE_INFINITY;
+    private static final double SMALL_STEP = 0.25;
 
     /** A load may take this fraction of its caller's timeout. */
     private static final int TIMEOUT_FRACTION = 8;
@@ -20,12 +24,22 @@ public final class LoadWindow {
     /** After this long without a completion, the loads in flight may be waiting for an activation that is queued. */
     public static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Or after this many times the slowest recent load, because the batches of an overloaded journal keep growing. */
+    private static final int STALL_FACTOR = 4;
+
     /** A slow load counts as recent for a few times this many others. */
     private static final int DECAY = 32;
 
-    private int limit = UNLIMITED;
-    private long fastestNanos = Long.MAX_VALUE;
+    private final LoadCapacity capacity = new LoadCapacity();
+
+    private double limit = UNLIMITED;
     private long lastCompletionNanos;
+
+    /** The last time at which more than the minimum of loads were in flight. */
+    private long lastQueuedNanos;
+
+    /** The time of a load that doesn't queue. */
+    private long baselineNanos = Long.MAX_VALUE;
 
     /** The timeout for which the latest load was made. */
     private long timeoutNanos;
@@ -41,7 +55,7 @@ public final class LoadWindow {
 
     /** Only meaningful while the window is full. */
     public boolean isStalled(long nowNanos) {
-        return nowNanos - lastCompletionNanos > STALL_NANOS;
+        return nowNanos - lastCompletionNanos > Math.max(STALL_NANOS, STALL_FACTOR * slowestNanos);
     }
 
     /** Returns the time that a request must have left to be worth a load, which is 0 while there is no limit. */
@@ -49,34 +63,48 @@ public final class LoadWindow {
         return limit == UNLIMITED ? 0 : slowestNanos + slowestNanos / 2;
     }
 
-    /** Notes the age of the oldest load in flight. A journal that reads in batches reports a slow one too late. */
-    public void checkOldest(long ageNanos, int loads) {
-        if (isSlow(ageNanos)) {
-            limit = Math.max(MIN_LOADS, Math.min(limit, loads));
+    /** Notes that an activation needs a load, while this many are in flight. */
+    public void requested(int loads, long nowNanos) {
+        if (limit == UNLIMITED && loads > MIN_LOADS && capacity.isExceededBy(loads, timeoutNanos, nowNanos)) {
+            limit = loads;
         }
-    }
-
-    private boolean isSlow(long nanos) {
-        return nanos > timeoutNanos / TIMEOUT_FRACTION && nanos / 2 > fastestNanos;
     }
 
     /** Notes a completed load. {@code loads} includes it. */
     public void completed(long tookNanos, long callersTimeoutNanos, int loads, long nowNanos) {
         timeoutNanos = callersTimeoutNanos;
         lastCompletionNanos = nowNanos;
-        fastestNanos = Math.min(fastestNanos, tookNanos);
+        lastQueuedNanos = loads > MIN_LOADS ? nowNanos : lastQueuedNanos;
         slowestNanos = Math.max(tookNanos, slowestNanos - slowestNanos / DECAY);
-        if (isSlow(tookNanos)) {
-            limit = Math.max(MIN_LOADS, Math.min(limit, loads) - 1);
+        boolean hasNotQueued = limit == MIN_LOADS && tookNanos <= nowNanos - lastQueuedNanos;
+        baselineNanos = hasNotQueued ? tookNanos : Math.min(baselineNanos, tookNanos);
+        capacity.completed(isSlow(tookNanos), timeoutNanos, nowNanos);
+        if (hasNotQueued && tookNanos > timeoutNanos / 2) {
+            reset(); // an ask may wait for half of its timeout, so no limit would help
         } else if (limit != UNLIMITED) {
-            limit++;
+            limit = Math.max(MIN_LOADS, nextLimit(tookNanos, loads));
         }
+    }
+
+    /** Moves in small steps near the target, because a change shows only in the loads that start after it. */
+    private double nextLimit(long tookNanos, int loads) {
+        if (isSlow(tookNanos)) {
+            return Math.min(limit, loads) - (tookNanos > timeoutNanos / 2 ? 1 : SMALL_STEP);
+        }
+        return limit + SMALL_STEP;
+    }
+
+    /** Queueing may double the baseline, but should leave a load well below half of the timeout. */
+    private boolean isSlow(long nanos) {
+        long allowed = Math.min(baselineNanos, Math.max(0, timeoutNanos / 2 - baselineNanos) / 2);
+        return nanos > timeoutNanos / TIMEOUT_FRACTION && nanos - baselineNanos > allowed;
     }
 
     /** Called when no activation waits or loads. */
     public void reset() {
         limit = UNLIMITED;
-        fastestNanos = Long.MAX_VALUE;
+        baselineNanos = Long.MAX_VALUE;
         slowestNanos = 0;
+        capacity.endSeries();
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,25 @@ class StateTest {
             sim.runUntilIdle();
 
             assertHasBothSales(history.resultNow().orElseThrow());
+        });
+    }
+
+    @Test
+    void anEditedCollectionShowsItsNulls() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var tally = sim.system().actor("tally", TallyRef.spec());
+            Stream.of("a", "b", "c", null, "e").forEach(each -> tally.ask(new Tally.Count(each)));
+
+            var history = sim.await(sim.system().inspector().history("/tally")).orElseThrow();
+            var state = sim.await(sim.system().inspector().operations().state("/tally"))
+                    .orElseThrow();
+
+            for (var fields : List.of(history.steps().getLast().changed(), state.fields())) {
+                assertThat(fields)
+                        .hasSize(3)
+                        .allSatisfy(each -> assertThat(each.value().toString())
+                                .contains(new Literal("null").toString(), new Text("e", 0).toString()));
+            }
         });
     }
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.runtime.actor.send.ReceivingCell;
+import dev.casty.saga.GetStatus;
+import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.transaction.TransactionInDoubtException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -198,6 +201,47 @@ class OverloadTest {
             on.advance(TIMEOUT.multipliedBy(3));
 
             assertThat(List.of(attempts.get(), done.get(), undone.get())).containsExactly(10, 10, 0);
+        });
+    }
+
+    @Test
+    void lateCallsAreWithdrawnSoThatOthersSucceed() {
+        aloneAndInCluster(on -> {
+            for (int each = 0; each < 400; each++) {
+                PurchaseRef.of(node(on, each), each).send(new Purchase.Begin());
+                on.advance(WORK.dividedBy(2));
+            }
+            on.advance(TIMEOUT.multipliedBy(10));
+
+            var phases = IntStream.range(0, 400)
+                    .mapToObj(each -> PurchaseRef.of(on.system(), each)
+                            .ask(new GetStatus())
+                            .phase())
+                    .toList();
+            assertThat(phases).containsOnly(Phase.COMPLETED, Phase.UNDONE);
+            assertThat(Collections.frequency(phases, Phase.COMPLETED))
+                    .isEqualTo(hot(on.system()).ask(new Stand.Count()));
+            assertThat(Collections.frequency(phases.subList(300, 400), Phase.COMPLETED))
+                    .isGreaterThanOrEqualTo(35);
+        });
+    }
+
+    @Test
+    void aFloodOfActivationsKeepsBeingAnswered() {
+        ClusterSimulation.runWithSharedJournal(1, 1, sim -> {
+            sim.advance(Duration.ofSeconds(10));
+            sim.slowJournal(Duration.ofMillis(5));
+            var all = new ArrayList<CompletableFuture<?>>();
+
+            for (int each = 0; each < 2_500; each++) {
+                all.add(StandRef.of(sim.node(0), "stand" + each).askAsync(new Stand.Count(), TIMEOUT));
+                sim.advance(Duration.ofMillis(2));
+            }
+            sim.advance(TIMEOUT);
+
+            assertThat(all.subList(1_500, 2_500))
+                    .filteredOn(OverloadTest::hasSucceeded)
+                    .hasSizeGreaterThanOrEqualTo(100);
         });
     }
 

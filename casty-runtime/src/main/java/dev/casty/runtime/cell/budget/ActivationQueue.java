@@ -29,12 +29,10 @@ final class ActivationQueue {
     private @Nullable Resident unchecked;
 
     void add(Resident resident, long nowNanos) {
-        var oldest = loading.first();
-        if (oldest != null) {
-            window.checkOldest(nowNanos - oldest.sinceNanos, loading.count());
-        } else if (waiting.isEmpty()) {
+        if (loading.isEmpty() && waiting.isEmpty()) {
             window.reset();
         }
+        window.requested(loading.count(), nowNanos);
         waiting.addLast(resident, nowNanos);
     }
 

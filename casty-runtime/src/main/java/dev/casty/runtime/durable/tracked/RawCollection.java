@@ -12,12 +12,15 @@ import io.netty.buffer.Unpooled;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored collection to which edits can be applied without the actor's class. Keys, values and elements stay encoded, and
  * are equal if their bytes are. They can't be compared, so a sorted collection is replayed on an unsorted one. Not thread-safe.
  */
 public abstract sealed class RawCollection {
+    private static final Bytes NIL = new Bytes(new byte[] {(byte) 0xc0});
+
     private RawCollection() {}
 
     /**
@@ -58,7 +61,11 @@ public abstract sealed class RawCollection {
     public abstract int size();
 
     /** Returns the first elements, or the keys and values of the first entries. */
-    public abstract List<Bytes> head(int limit);
+    public final List<Bytes> head(int limit) {
+        return first(limit).map(each -> each == null ? NIL : each).toList();
+    }
+
+    abstract Stream<@Nullable Bytes> first(int limit);
 
     abstract void writeHeader(int values, Packer out);
 
@@ -90,8 +97,8 @@ public abstract sealed class RawCollection {
         }
 
         @Override
-        public List<Bytes> head(int limit) {
-            return List.copyOf(elements.current().subList(0, Math.min(limit, size())));
+        Stream<@Nullable Bytes> first(int limit) {
+            return elements.current().stream().limit(limit);
         }
 
         @Override
@@ -118,11 +125,8 @@ public abstract sealed class RawCollection {
         }
 
         @Override
-        public List<Bytes> head(int limit) {
-            return map.entrySet().stream()
-                    .limit(limit)
-                    .flatMap(each -> Stream.of(each.getKey(), each.getValue()))
-                    .toList();
+        Stream<@Nullable Bytes> first(int limit) {
+            return map.entrySet().stream().limit(limit).flatMap(each -> Stream.of(each.getKey(), each.getValue()));
         }
 
         @Override

@@ -68,7 +68,7 @@ class TrackedCollectionModelTest {
         assertThat(Calls.ENTRY.missing()).isEmpty();
     }
 
-    /** A plain collection, a tracked one, and a replica that replays the edits. */
+    /** A plain collection, a tracked one, and two replicas that replay the edits, one of them without decoding. */
     private static final class Run<T> {
         private final CollectionKind<T> kind;
         private final long seed;
@@ -76,6 +76,7 @@ class TrackedCollectionModelTest {
         private final T plain;
         private final T recorded;
         private T replica;
+        private RawCollection raw;
         private final List<String> calls = new ArrayList<>();
 
         Run(CollectionKind<T> kind, long seed) {
@@ -86,6 +87,7 @@ class TrackedCollectionModelTest {
             plain = kind.create().apply(first);
             recorded = kind.record().apply(kind.create().apply(first));
             replica = kind.record().apply(kind.create().apply(first));
+            raw = RawCollection.of(EditBytes.whole(recorded, kind.isMap()));
         }
 
         private Collection<Object> some() {
@@ -158,6 +160,7 @@ class TrackedCollectionModelTest {
             var recording = (TrackedCollection) recorded;
             if (recording.needsFullWrite()) {
                 replica = kind.record().apply(kind.create().apply(elements(recorded)));
+                raw = RawCollection.of(EditBytes.whole(recorded, kind.isMap()));
             } else {
                 var written = EditBytes.written(recorded);
                 var in = new Unpacker(Unpooled.wrappedBuffer(written));
@@ -168,6 +171,10 @@ class TrackedCollectionModelTest {
                 var skipping = new Unpacker(Unpooled.wrappedBuffer(written));
                 skipping.skip();
                 assertThat(skipping.hasRemaining()).as("%s", this).isFalse();
+                raw.apply(written);
+                assertThat(EditBytes.elements(raw.encode(raw.head(Integer.MAX_VALUE)), kind.isMap()))
+                        .as("%s", this)
+                        .containsExactlyInAnyOrderElementsOf(elements(plain));
             }
             recording.resetEdits();
             assertThat(recording.isEdited()).isFalse();
