@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +26,7 @@ import java.util.stream.Stream;
 public final class KeyValueBenchmark {
     private static final int ROUNDS = 5;
     private static final int WARM_UP_SECONDS = 12;
-    private static final int SECONDS = 3;
-    private static final List<String> OPERATIONS = List.of("write", "read");
+    private static final int SECONDS = 2;
 
     private record Row(String store, RunningJvm jvm, String operation, Spread cpuMicros, Spread perSecond) {}
 
@@ -41,42 +42,49 @@ public final class KeyValueBenchmark {
     private static void compare(String keys, List<String> otherBuilds) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory(Folders.output(), "keyed");
         var classPath = System.getProperty("java.class.path");
-        var rows = new ArrayList<Row>();
+        var stores = new LinkedHashMap<String, RunningJvm>();
         try {
-            start("map", "map", classPath, keys, folder, rows);
-            start("Casty", "actors", classPath, keys, folder, rows);
+            stores.put("map", start("map", classPath, keys, folder));
+            stores.put("Casty", start("actors", classPath, keys, folder));
             for (var each : otherBuilds) {
-                start(each, "actors", each + File.pathSeparator + classPath, keys, folder, rows);
+                stores.put(each, start("actors", each + File.pathSeparator + classPath, keys, folder));
             }
-            for (int round = 0; round < ROUNDS; round++) {
-                for (var each : rows) {
-                    measure(each);
-                }
-            }
-            rows.forEach(each -> print(keys, each));
+            measure(stores, keys, "write", WARM_UP_SECONDS);
+            // The first reads evict the actors that have changed, and pay for their snapshots.
+            measure(stores, keys, "read", 2 * SECONDS);
         } finally {
-            rows.stream().map(Row::jvm).distinct().forEach(RunningJvm::close);
+            stores.values().forEach(RunningJvm::close);
             Folders.delete(folder);
         }
     }
 
-    private static void start(String store, String kind, String classPath, String keys, Path parent, List<Row> rows)
+    private static RunningJvm start(String kind, String classPath, String keys, Path parent)
             throws IOException, InterruptedException {
+        var folder = Files.createTempDirectory(parent, kind);
         var options = List.of("-Xms512m", "-Xmx512m", "-cp", classPath);
-        var arguments =
-                List.of(kind, keys, Files.createTempDirectory(parent, kind).toString());
-        var jvm = new ForkedJvm("keyed-" + rows.size(), options, KeyValueFork.class, arguments, Duration.ofMinutes(5))
+        var arguments = List.of(kind, keys, folder.toString());
+        var jvm = new ForkedJvm(
+                        "keyed-" + folder.getFileName(), options, KeyValueFork.class, arguments, Duration.ofMinutes(5))
                 .start();
-        OPERATIONS.forEach(each -> rows.add(new Row(store, jvm, each, new Spread(), new Spread())));
         jvm.await();
-        jvm.call("write " + WARM_UP_SECONDS);
-        jvm.call("read " + SECONDS);
+        return jvm;
     }
 
-    private static void measure(Row row) throws IOException, InterruptedException {
-        var result = row.jvm.call(row.operation + " " + SECONDS);
-        row.cpuMicros.add(result.value(KeyValueFork.CPU_MICROS));
-        row.perSecond.add(result.value(KeyValueFork.PER_SECOND));
+    private static void measure(Map<String, RunningJvm> stores, String keys, String operation, int warmUpSeconds)
+            throws IOException, InterruptedException {
+        var rows = new ArrayList<Row>();
+        for (var each : stores.entrySet()) {
+            each.getValue().call(operation, warmUpSeconds);
+            rows.add(new Row(each.getKey(), each.getValue(), operation, new Spread(), new Spread()));
+        }
+        for (int round = 0; round < ROUNDS; round++) {
+            for (var each : rows) {
+                var result = each.jvm.call(operation, SECONDS);
+                each.cpuMicros.add(result.value(KeyValueFork.CPU_MICROS));
+                each.perSecond.add(result.value(KeyValueFork.PER_SECOND));
+            }
+        }
+        rows.forEach(each -> print(keys, each));
     }
 
     private static void print(String keys, Row row) {
