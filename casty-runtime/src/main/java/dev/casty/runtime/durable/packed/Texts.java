@@ -53,7 +53,8 @@ final class Texts {
         for (int at = 0; at < UUID_LENGTH; at++) {
             char each = text.charAt(at);
             boolean isDigit = (each >= '0' && each <= '9') || (each >= 'a' && each <= 'f');
-            if (at == 8 || at == 13 || at == 18 || at == 23 ? each != '-' : !isDigit) {
+            boolean isSeparator = at == 8 || at == 13 || at == 18 || at == 23;
+            if (isSeparator ? each != '-' : !isDigit) {
                 return false;
             }
         }

@@ -9,8 +9,9 @@ import dev.casty.runtime.durable.tracked.edit.Bytes;
 import dev.casty.runtime.durable.tracked.edit.EditReader;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,10 +63,13 @@ public abstract sealed class RawCollection {
 
     /** Returns the first elements, or the keys and values of the first entries. */
     public final List<Bytes> head(int limit) {
-        return first(limit).map(each -> each == null ? NIL : each).toList();
+        return first(limit)
+                .map(each -> Objects.<Bytes>requireNonNullElse(each, NIL))
+                .toList();
     }
 
-    abstract Stream<@Nullable Bytes> first(int limit);
+    /** The codecs of collections read a nil as null. */
+    abstract Stream<? extends @Nullable Bytes> first(int limit);
 
     abstract void writeHeader(int values, Packer out);
 
@@ -97,7 +101,7 @@ public abstract sealed class RawCollection {
         }
 
         @Override
-        Stream<@Nullable Bytes> first(int limit) {
+        Stream<Bytes> first(int limit) {
             return elements.current().stream().limit(limit);
         }
 
@@ -108,9 +112,9 @@ public abstract sealed class RawCollection {
     }
 
     private static final class OfMap extends RawCollection {
-        private final LinkedHashMap<Bytes, Bytes> map;
+        private final SequencedMap<Bytes, Bytes> map;
 
-        OfMap(LinkedHashMap<Bytes, Bytes> map) {
+        OfMap(SequencedMap<Bytes, Bytes> map) {
             this.map = map;
         }
 
@@ -125,7 +129,7 @@ public abstract sealed class RawCollection {
         }
 
         @Override
-        Stream<@Nullable Bytes> first(int limit) {
+        Stream<Bytes> first(int limit) {
             return map.entrySet().stream().limit(limit).flatMap(each -> Stream.of(each.getKey(), each.getValue()));
         }
 
