@@ -26,6 +26,7 @@ import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -421,12 +422,12 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     /** Returns the timeout of the asks that wait for the lookup if nothing else does and all of them may be shed, and otherwise null. */
     public @Nullable Duration timeoutIfSheddable() {
-        var timeout = new Duration[1];
+        var timeout = new AtomicReference<@Nullable Duration>();
         boolean hasOthers = route.isWaiting(each -> {
-            timeout[0] = each instanceof PendingAsk ask ? context.local().timeoutIfSheddable(ask, type()) : null;
-            return timeout[0] == null;
+            timeout.set(each instanceof PendingAsk ask ? context.local().timeoutIfSheddable(ask, type()) : null);
+            return timeout.get() == null;
         });
-        return hasOthers ? null : timeout[0];
+        return hasOthers ? null : timeout.get();
     }
 
     /** Sheds the waiting asks that are too late for a load that takes this long. If nothing else needs the actor, ends the lookup and returns true. */

@@ -60,10 +60,10 @@ interface DurableMessages extends DurableInput, DurableOutput {
             if (lookups != null) {
                 lookups.start(attempt);
             }
-        } else if (element instanceof DeliveredMessage delivered) {
-            delivered.enqueued(cell().environment().clock());
         } else if (element instanceof Ask ask && ask.message() instanceof LookupRequest lookup) {
             lookup.start(ask, persistence().lookups());
+        } else if (element instanceof Ask ask) {
+            ask.enqueued(cell().environment().clock());
         }
     }
 

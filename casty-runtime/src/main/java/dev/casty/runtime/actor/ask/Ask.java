@@ -141,6 +141,9 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         }
     }
 
+    /** Called on the sender's thread when this enters the mailbox of a durable actor. */
+    public void enqueued(Clock clock) {}
+
     final void markLoadedFor() {
         setFlag(LOADED_FOR);
     }

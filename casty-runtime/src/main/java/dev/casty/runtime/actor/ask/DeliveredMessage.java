@@ -131,6 +131,7 @@ public final class DeliveredMessage extends RepeatedAsk {
     // ---- the receiver's side
 
     /** Starts counting the time that a call has left, unless an earlier mailbox has. Thread-safe. */
+    @Override
     public void enqueued(Clock clock) {
         if (tag != null && tag.kind() == RequestTag.Kind.CALL && !hasDeadline) {
             deadlineNanos = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(tag.number());
