@@ -425,7 +425,7 @@ class MemoryBudgetTest {
     void actorsWithAStopHookOrALongIdleTimeAreEvictedAsALastResortWithAWarning() {
         simulate(simulation -> {
             int fitting = 50;
-            var system = simulation.memoryBudget(fitting * 2_000).system();
+            var system = simulation.memoryBudget(fitting * 1_900).system();
             var residents = residentsOf(system);
 
             for (int each = 0; each < 4 * fitting; each++) {
