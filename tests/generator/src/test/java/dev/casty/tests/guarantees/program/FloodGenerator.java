@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Generates a program of floods, each of which overloads one actor or the journal, and is hit by a fault halfway through. */
 final class FloodGenerator {
-    /** More than a flood has requests, so that each activates another stall. With the first number, later floods reuse them. */
+    /** So many that most requests activate a stall. With the first number, later ones reuse them. */
     private static final List<Integer> MANY_STALLS = List.of(150, 1_000);
 
     private static final List<Fault> FAULTS = List.of(
@@ -52,8 +52,7 @@ final class FloodGenerator {
         var way = choices.oneOf(List.of(Way.ASK, Way.ONCE, Way.ONCE, Way.CALL));
         boolean isOfActivations = way != Way.CALL && !choices.oneIn(3);
         var half = isOfActivations
-                ? new Action.Flood(
-                        way, 70, choices.between(1, 4), choices.oneOf(MANY_STALLS), 0, choices.between(150, 600))
+                ? activations(way)
                 : new Action.Flood(way, 40, choices.between(8, 16), 1, 40, choices.between(150, 600));
         if (isOfActivations) {
             actions.add(new Action.Inject(Fault.SLOW_DISK, choices.node(), 2_000));
@@ -63,5 +62,13 @@ final class FloodGenerator {
             actions.add(new Action.Inject(choices.oneOf(faults), choices.node(), choices.between(1, 3_000)));
         }
         actions.add(half);
+    }
+
+    /** Loads are only limited if a flood outlasts its timeout. A slow shared journal still manages more than a slow disk. */
+    private Action.Flood activations(Way way) {
+        int stalls = choices.oneOf(MANY_STALLS);
+        return storage == Storage.SHARED
+                ? new Action.Flood(way, 200, choices.between(1, 2), stalls, 0, choices.between(150, 300))
+                : new Action.Flood(way, 100, choices.between(5, 12), stalls, 0, choices.between(200, 600));
     }
 }
