@@ -48,7 +48,7 @@ final class HeapEstimate {
 
     private long initialBytes;
     private long snapshotBytes;
-    private double expansion = TYPICAL_EXPANSION;
+    private float expansion = TYPICAL_EXPANSION;
     private long changeBytes;
 
     /** Creates an estimate for a state of which this many bytes have been loaded already. */
@@ -58,7 +58,7 @@ final class HeapEstimate {
     }
 
     long bytes() {
-        return initialBytes + snapshotBytes + (long) (changeBytes * expansion / 2);
+        return initialBytes + snapshotBytes + (long) (changeBytes * (double) expansion / 2);
     }
 
     void onSnapshot(byte[] payload) {
@@ -67,12 +67,12 @@ final class HeapEstimate {
         initialBytes = 0;
         // A small state may be written as a snapshot with each change, so it is weighed again only when it has grown.
         if (length < unweighedBytes) {
-            snapshotBytes = (long) (length * expansion);
+            snapshotBytes = (long) (length * (double) expansion);
             return;
         }
         unweighedBytes = length < MIN_SAMPLE_BYTES ? 0 : Math.min(length + length / 4, MAX_UNWEIGHED_BYTES);
         snapshotBytes = weighEntry(payload);
-        expansion = length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (double) snapshotBytes / length;
+        expansion = length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (float) snapshotBytes / length;
     }
 
     void onChange(byte[] payload) {

@@ -53,7 +53,7 @@ final class JournalAppender {
     final OpenJournal journal;
     final Dispatcher dispatcher;
     private final PersistentActor actor;
-    private final BooleanSupplier isOutdated;
+    private final @Nullable TenureGuard tenure;
     private volatile boolean isSettleRequested;
 
     /** The number of the last appended entry. */
@@ -88,10 +88,7 @@ final class JournalAppender {
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.actor = actor;
-        // The entries of a lost state have outcomes of their own, which their fencing tokens decide.
-        isOutdated = tenure == null
-                ? () -> failure != null && !(failure instanceof StateLostException)
-                : () -> failure != null || tenure.isBusyElsewhere();
+        this.tenure = tenure;
     }
 
     void append(Entry.Kind kind, byte[] payload, Attachments attached) {
@@ -143,8 +140,15 @@ final class JournalAppender {
         lastChange = lastAppended;
     }
 
+    /** The entries of a lost state have outcomes of their own, which their fencing tokens decide. */
+    private boolean isOutdated() {
+        return tenure == null
+                ? failure != null && !(failure instanceof StateLostException)
+                : failure != null || tenure.isBusyElsewhere();
+    }
+
     private void commit(Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
-        var commit = Commit.of(new CommitEntry(null, key, lastAppended, kind, content, isOutdated), receipt);
+        var commit = Commit.of(new CommitEntry(null, key, lastAppended, kind, content, this::isOutdated), receipt);
         if (stage == null) {
             commit.submitTo(journal);
         } else {
