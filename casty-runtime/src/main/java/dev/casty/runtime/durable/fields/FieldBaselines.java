@@ -6,6 +6,7 @@ import dev.casty.runtime.durable.format.FieldChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,11 @@ final class FieldBaselines<A> {
         return edits == null ? null : edits[field];
     }
 
+    /** A whole value that edits have followed is not the committed one. */
+    private Optional<byte[]> committedEncoding(int field) {
+        return editsOf(field) == null ? Optional.of(wholes[field]) : Optional.empty();
+    }
+
     private StoredField stored(FieldTracker<A> tracker) {
         var known = editsOf(tracker.field);
         return new StoredField(wholes[tracker.field], known == null ? List.of() : known.encoded, tracker.signature());
@@ -96,7 +102,7 @@ final class FieldBaselines<A> {
                 restored.add(each);
             }
         }
-        var reattached = originals.putBack(restored, field -> wholes[field]);
+        var reattached = originals.putBack(restored, this::committedEncoding);
         for (var each : state.fields) {
             if (restored.contains(each) || reattached.contains(each)) {
                 each.resumeTracking(actor, stored(each), originals.of(each));

@@ -8,8 +8,10 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +58,9 @@ final class OriginalCollections<A> {
      * Returns the fields that have got their collections back.
      *
      * @param restored the fields that had changed, and have been restored
-     * @param lastWhole returns the last complete encoding of a field
+     * @param committed returns the encoding of a field at the last commit, if it is known
      */
-    List<FieldTracker<A>> putBack(List<FieldTracker<A>> restored, IntFunction<byte[]> lastWhole) {
+    List<FieldTracker<A>> putBack(List<FieldTracker<A>> restored, IntFunction<Optional<byte[]>> committed) {
         var detached = new ArrayList<CollectionTracker<A>>();
         for (var each : state.fields) {
             if (each instanceof CollectionTracker<A> tracker && canTakeBack(tracker)) {
@@ -71,7 +73,7 @@ final class OriginalCollections<A> {
         var inUse = collectionsInUse(restored);
         var reattached = new ArrayList<FieldTracker<A>>();
         for (var each : detached) {
-            if (!inUse.contains(of(each)) && putBack(each, lastWhole.apply(each.field))) {
+            if (!inUse.contains(of(each)) && putBack(each, committed.apply(each.field))) {
                 reattached.add(each);
             }
         }
@@ -92,10 +94,13 @@ final class OriginalCollections<A> {
      * A collection that the handler has replaced is only refilled if it was modified first. Otherwise it may be a
      * constant that other actors are reading.
      */
-    private boolean putBack(CollectionTracker<A> tracker, byte[] lastWhole) {
+    private boolean putBack(CollectionTracker<A> tracker, Optional<byte[]> committed) {
         var original = Objects.requireNonNull(of(tracker), "original");
         var copy = Objects.requireNonNull(tracker.collection.value(actor), "copy");
-        var expected = wasReplaced[tracker.field] ? List.of(lastWhole, tracker.encode(actor)) : List.<byte[]>of();
+        var expected = wasReplaced[tracker.field]
+                ? Stream.concat(committed.stream(), Stream.of(tracker.encode(actor)))
+                        .toList()
+                : List.<byte[]>of();
         if (!tracker.collection.assign(actor, original)) {
             return false;
         }

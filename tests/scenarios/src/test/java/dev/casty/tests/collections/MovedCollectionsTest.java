@@ -7,6 +7,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +36,21 @@ class MovedCollectionsTest {
                         }
                     }
                 }));
+    }
+
+    /** The open sales are stored as a list of two and the removal of the second, which the refused message adds again. */
+    @Test
+    void aRefusalIsRolledBackIfItRecreatesAnEarlierValue() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var register = sim.system().actor("register", RegisterRef.spec());
+            register.ask(new Register.Act(List.of(1, 1, 4, 0, 0, 3, 0), false));
+            register.ask(new Register.Act(List.of(2), false));
+            var before = register.ask(new Register.Act(List.of(5, 2), false));
+
+            assertThatThrownBy(() -> register.ask(new Register.Act(List.of(0, 2, 1), true)))
+                    .isInstanceOf(Shelf.Refusal.class);
+
+            assertThat(register.ask(new Register.Act(List.of(), false))).isEqualTo(before);
+        });
     }
 }
