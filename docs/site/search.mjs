@@ -8,18 +8,18 @@ const EXPECTED = {
   backup: "guide/production",
   "consistent hashing": "guide/sharding",
   "dead letter": "guide/delivery-guarantees",
-  "dependency injection": "guide/provided",
+  "dependency injection": "guide/dependency-injection",
   DevelopmentCluster: "guide/testing",
   Flyway: "reference/postgres",
   "graceful shutdown": "guide/lifecycle",
   idempotent: "guide/calls",
   latency: "performance",
-  passivation: "guide/durable-cart",
+  passivation: "guide/persistence",
   retry: "guide/delivery-guarantees",
   "rolling upgrade": "reference/upgrading",
   saga: "guide/sagas",
   projection: "guide/queries",
-  serialization: "guide/evolution",
+  serialization: "guide/schema-evolution",
 };
 
 const site = process.argv[2];

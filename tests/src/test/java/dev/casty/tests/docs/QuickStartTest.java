@@ -36,7 +36,7 @@ class QuickStartTest {
         var printed = run(folder + File.pathSeparator + classPath, "Cart");
 
         assertThat(printed).startsWith("in the cart: ");
-        assertThat(Files.readString(Source.ROOT.resolve("docs/guide/set-up.md")))
+        assertThat(Files.readString(Source.ROOT.resolve("docs/guide/setup.md")))
                 .contains("mvn -q compile exec:exec   # " + printed);
     }
 

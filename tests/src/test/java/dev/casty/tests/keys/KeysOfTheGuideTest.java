@@ -10,7 +10,7 @@ import dev.casty.journal.MemoryJournal;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The examples of {@code docs/guide/keys.md}. */
+/** The examples of {@code docs/guide/keyed-actors.md}. */
 class KeysOfTheGuideTest {
 
     private static void shop(ActorSystem system) {
