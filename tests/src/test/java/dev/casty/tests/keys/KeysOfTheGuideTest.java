@@ -10,14 +10,12 @@ import dev.casty.journal.MemoryJournal;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The examples of {@code docs/guide/keyed-actors.md}. */
+/** The examples of {@code docs/guide/keyed-actors.md} and {@code docs/guide/persistence.md}. */
 class KeysOfTheGuideTest {
 
     private static void shop(ActorSystem system) {
-        // region of
         CartRef cart = CartRef.of(system, "ada");
         cart.ask(new Cart.Add("teapot"));
-        // endregion of
 
         // region find
         Optional<CartRef> existing = CartRef.find(system, "bob");
@@ -27,6 +25,19 @@ class KeysOfTheGuideTest {
         assertThat(cart.ask(new Cart.GetItems())).containsExactly("teapot");
         assertThat(existing).isEmpty();
         assertThat(carts).isOne();
+    }
+
+    @Test
+    void eachKeyHasItsOwnActor() {
+        try (var system = ActorSystem.create()) {
+            // region of
+            VisitCounterRef.of(system, "teapots").visit();
+            int visits = VisitCounterRef.of(system, "teapots").visit(); // 2
+            // endregion of
+
+            assertThat(visits).isEqualTo(2);
+            assertThat(VisitCounterRef.of(system, "kettles").visit()).isOne();
+        }
     }
 
     @Test
