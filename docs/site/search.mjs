@@ -5,7 +5,7 @@ import vm from "node:vm";
 
 const WORST_RANK = 3;
 const EXPECTED = {
-  backup: "guide/production",
+  backup: "guide/backups",
   "consistent hashing": "guide/sharding",
   "dead letter": "guide/delivery-guarantees",
   "dependency injection": "guide/dependency-injection",
