@@ -22,6 +22,7 @@ module dev.casty {
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;
+    exports dev.casty.topic;
     exports dev.casty.transaction;
     exports dev.casty.runtime.actor.delivery to
             dev.casty.cluster,
@@ -56,6 +57,8 @@ module dev.casty {
             dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.durable.layout to
+            dev.casty.cluster;
+    exports dev.casty.runtime.durable.schedule to
             dev.casty.cluster;
     exports dev.casty.runtime.durable.signature to
             dev.casty.cluster,

@@ -4,6 +4,7 @@ import dev.casty.inspect.Inspector;
 import dev.casty.journal.Journal;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
+import dev.casty.schedule.Cron;
 import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
@@ -13,8 +14,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +183,8 @@ public interface ActorSystem extends AutoCloseable {
         private @Nullable Journal journal;
         private final List<SystemListener> listeners = new ArrayList<>();
         private final List<LimitOverride> limits = new ArrayList<>();
+        private final Map<String, Cron> schedules = new TreeMap<>();
+        private final Map<String, Integer> poolSizes = new TreeMap<>();
         private Provisions provisions = Provisions.none();
         private boolean holdsBackgroundWork;
 
@@ -315,7 +320,28 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
-         * Holds back all reminders, and the deliveries that an earlier run has left pending, until
+         * Overrides the times of a {@link dev.casty.schedule.Schedule}. {@link Cron#NEVER} pauses it, and the times that
+         * it misses meanwhile count like those of any downtime. The system logs a warning at startup if it finds no
+         * schedule with that name.
+         */
+        public Builder schedule(String name, Cron cron) {
+            schedules.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(cron, "cron"));
+            return this;
+        }
+
+        /**
+         * Overrides the size of a {@link dev.casty.pool.Pool}. The system logs a warning at startup if it finds no pool
+         * with that name.
+         *
+         * @throws IllegalArgumentException if {@code size} is not positive
+         */
+        public Builder poolSize(String name, int size) {
+            poolSizes.put(name, SystemConfig.checkPoolSize(name, size));
+            return this;
+        }
+
+        /**
+         * Holds back all reminders and schedules, and the deliveries that an earlier run has left pending, until
          * {@link ActorSystem#startBackgroundWork} is called. Actors can be spawned and used in the meantime. A new
          * delivery is held back only if an older delivery to the same receiver is.
          */
@@ -329,7 +355,8 @@ public interface ActorSystem extends AutoCloseable {
          *
          * @throws dev.casty.journal.JournalException if the journal can't be opened, for example because another
          *     process is using it or it is corrupt
-         * @throws IllegalStateException if {@link #requireProvided} was called and dependencies are missing
+         * @throws IllegalStateException if {@link #requireProvided} was called and dependencies are missing, or if
+         *     there is a schedule but no journal
          */
         public ActorSystem build() {
             var config = new SystemConfig(
@@ -341,7 +368,9 @@ public interface ActorSystem extends AutoCloseable {
                     holdsBackgroundWork,
                     shutdownTimeout,
                     List.copyOf(limits),
-                    memoryBudget);
+                    memoryBudget,
+                    new TreeMap<>(schedules),
+                    new TreeMap<>(poolSizes));
             return LocalSystem.start(config, workers);
         }
     }

@@ -78,4 +78,14 @@ public @interface Actor {
      * Wherever the documentation names a value of that option, this element has the same effect.
      */
     int defaults() default 0;
+
+    /**
+     * The role that a cluster node needs in order to host this class, such as {@code "gpu"}: up to 63 ASCII letters,
+     * digits, dots, underscores and hyphens. A node that declares no roles has only {@code "main"}, and a single process
+     * has every role.
+     *
+     * <p>A class with another role than {@code "main"} must not be {@link Durable}, and its messages, replies and
+     * constructor arguments must be serializable.
+     */
+    String role() default "main";
 }

@@ -5,8 +5,12 @@ import dev.casty.Provider;
 import dev.casty.Provisions;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.journal.Journal;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.actor.host.SystemConfig;
+import dev.casty.schedule.Cron;
+import dev.casty.spi.ActorType;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +123,7 @@ public record ClusterConfig(
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_FANOUT = 16;
     private static final int MAX_MULTIPLIER = 100;
+    private static final int MAX_ROLES = 100;
     private static final int MAX_REPLICAS = 7;
     private static final int MIN_MESSAGE_BYTES = 1024;
     private static final int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
@@ -326,6 +332,26 @@ public record ClusterConfig(
         return ExtraSettings.of(provisions).limits();
     }
 
+    /**
+     * Returns the roles of this node, which decide what it hosts: only {@code "main"} by default, and none for a
+     * {@linkplain Builder#client client}. The cluster places an actor only on a node with its class's
+     * {@linkplain dev.casty.annotation.Actor#role role}. All stored state, founders and singletons are on the nodes with
+     * {@code "main"}.
+     */
+    public Set<String> roles() {
+        return ExtraSettings.of(provisions).roles();
+    }
+
+    /** Returns the overrides of schedules, by name. */
+    public Map<String, Cron> schedules() {
+        return ExtraSettings.of(provisions).schedules();
+    }
+
+    /** Returns the overrides of the sizes of pools, by name. */
+    public Map<String, Integer> poolSizes() {
+        return ExtraSettings.of(provisions).poolSizes();
+    }
+
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
         if (founders.size() > MAX_FOUNDERS || Set.copyOf(founders).size() < founders.size()) {
             throw new IllegalArgumentException(
@@ -417,6 +443,9 @@ public record ClusterConfig(
         private OptionalLong memoryBudget = ExtraSettings.DEFAULTS.memoryBudget();
         private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
         private String zone = ExtraSettings.DEFAULTS.zone();
+        private Set<String> roles = ExtraSettings.DEFAULTS.roles();
+        private final Map<String, Cron> schedules = new TreeMap<>();
+        private final Map<String, Integer> poolSizes = new TreeMap<>();
         private final Map<String, LimitOverride> limits = new TreeMap<>();
 
         private Builder() {}
@@ -610,6 +639,39 @@ public record ClusterConfig(
             return this;
         }
 
+        /**
+         * See {@link ClusterConfig#roles}. A node without {@code "main"} must not be a founder, or have a journal of its
+         * own. Roles can be used once every node runs a version of Casty that has them.
+         *
+         * @param changed 1 to 100 names, each of up to 63 letters, digits, dots, hyphens and underscores
+         * @throws IllegalArgumentException for any other names
+         */
+        public Builder roles(String... changed) {
+            if (Objects.requireNonNull(changed, "roles").length == 0) {
+                throw new IllegalArgumentException(
+                        "roles must not be empty; use client() for a node that hosts nothing");
+            }
+            between("the number of roles", changed.length, 1, MAX_ROLES);
+            for (var each : changed) {
+                if (!Objects.requireNonNull(each, "role").matches("[\\w.-]{1,63}")) {
+                    throw new IllegalArgumentException(
+                            "a role must have 1 to 63 letters, digits, dots, hyphens and underscores, but was \"" + each
+                                    + "\"");
+                }
+            }
+            roles = Collections.unmodifiableSet(new TreeSet<>(List.of(changed)));
+            return this;
+        }
+
+        /**
+         * Gives this node no {@linkplain ClusterConfig#roles roles}, so that the cluster places nothing on it. It is a
+         * member that can use every actor, and it may still run pools and actors without a scope.
+         */
+        public Builder client() {
+            roles = Set.of();
+            return this;
+        }
+
         /** See {@link ClusterConfig#authority}. */
         public Builder authority(Authority changed) {
             authority = Objects.requireNonNull(changed, "authority");
@@ -667,8 +729,35 @@ public record ClusterConfig(
             return this;
         }
 
+        /** Overrides the times of a schedule; see {@link dev.casty.ActorSystem.Builder#schedule}. */
+        public Builder schedule(String name, Cron cron) {
+            schedules.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(cron, "cron"));
+            return this;
+        }
+
+        /** Overrides the size of a pool on this node; see {@link dev.casty.ActorSystem.Builder#poolSize}. */
+        public Builder poolSize(String name, int size) {
+            poolSizes.put(name, SystemConfig.checkPoolSize(name, size));
+            return this;
+        }
+
+        private void checkStoresNothing() {
+            var self = addressOf(bindHost, port, advertisedHost, advertisedPort);
+            if (founders.contains(self)) {
+                throw new IllegalArgumentException(
+                        self + " lacks the role main, so it must not be a founder: list only nodes with that role");
+            } else if (journal != null && !(journal instanceof SharedJournal)) {
+                throw new IllegalArgumentException(self + " lacks the role main, so it must not have a journal of its"
+                        + " own: remove the journal. If the node has stored states, first start it with the role main"
+                        + " and stop it with closeSafely()");
+            }
+        }
+
         /** Validates the settings and creates the configuration. */
         public ClusterConfig build() {
+            if (!roles.contains(ActorType.MAIN_ROLE)) {
+                checkStoresNothing();
+            }
             return new ClusterConfig(
                     clusterId,
                     bindHost,
@@ -699,7 +788,10 @@ public record ClusterConfig(
                                     keyedScope,
                                     List.copyOf(limits.values()),
                                     memoryBudget,
-                                    zone)
+                                    zone,
+                                    roles,
+                                    Collections.unmodifiableMap(new TreeMap<>(schedules)),
+                                    Collections.unmodifiableMap(new TreeMap<>(poolSizes)))
                             .addTo(provisions));
         }
     }

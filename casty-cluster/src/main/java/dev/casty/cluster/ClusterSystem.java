@@ -6,8 +6,10 @@ import dev.casty.Health;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.sharedjournal.admission.ClusterRenaming;
 import dev.casty.journal.SharedJournal;
+import dev.casty.spi.ActorType;
 import dev.casty.telemetry.SystemListener;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -106,6 +108,14 @@ public interface ClusterSystem extends ActorSystem {
 
     /** Returns this node's view of the membership, including the node itself. */
     List<Member> members();
+
+    /**
+     * Returns the {@linkplain ClusterConfig#roles roles} of a member. The result is empty for a client, and for a node
+     * that is no member or has only just joined. Does not block.
+     */
+    default Set<String> rolesOf(Member member) {
+        return members().contains(member) ? Set.of(ActorType.MAIN_ROLE) : Set.of();
+    }
 
     /**
      * Replaces all currently unreachable {@linkplain ClusterConfig#founders founders} (voting members) with other nodes

@@ -12,6 +12,7 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.spec.DependencyCheck;
 import dev.casty.runtime.durable.spec.StorageSupport;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster that runs in a single JVM, for integration tests and experiments. Its nodes are real {@link ClusterSystem}s
  * that communicate over loopback sockets, in real time. Each node has its own in-memory journal, unless the cluster is
- * started with a shared journal. A test can kill nodes and isolate them from the network.
+ * started with a shared journal. Each node has every role. A test can kill nodes and isolate them from the network.
  *
  * <pre>{@code
  * try (var cluster = DevelopmentCluster.start(3)) {
@@ -136,7 +138,10 @@ public final class DevelopmentCluster implements AutoCloseable {
 
     private ClusterConfig.Builder presets() {
         var fast = ClusterConfig.local().build();
+        var everyRole = Stream.concat(
+                Stream.of(ActorType.MAIN_ROLE), types.all().values().stream().map(ActorType::role));
         return ClusterConfig.local()
+                .roles(everyRole.distinct().toArray(String[]::new))
                 .protocolPeriod(fast.protocolPeriod().multipliedBy(slowness))
                 .pingTimeout(fast.pingTimeout().multipliedBy(slowness))
                 .joinTimeout(fast.joinTimeout().multipliedBy(slowness))

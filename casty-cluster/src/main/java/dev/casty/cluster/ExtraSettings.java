@@ -3,9 +3,13 @@ package dev.casty.cluster;
 import dev.casty.LimitOverride;
 import dev.casty.Provisions;
 import dev.casty.runtime.actor.host.SystemConfig;
+import dev.casty.schedule.Cron;
+import dev.casty.spi.ActorType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The settings of a {@link ClusterConfig} that are not among its record components. Add new settings here.
@@ -20,14 +24,20 @@ record ExtraSettings(
         ClusterScope keyedScope,
         List<LimitOverride> limits,
         OptionalLong memoryBudget,
-        String zone) {
+        String zone,
+        Set<String> roles,
+        Map<String, Cron> schedules,
+        Map<String, Integer> poolSizes) {
     static final ExtraSettings DEFAULTS = new ExtraSettings(
             SystemConfig.defaultWorkers(),
             SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
             ClusterScope.replicas(3),
             List.of(),
             OptionalLong.empty(),
-            "");
+            "",
+            Set.of(ActorType.MAIN_ROLE),
+            Map.of(),
+            Map.of());
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

@@ -3,7 +3,9 @@ package dev.casty.processor;
 import com.google.auto.service.AutoService;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.Processor;
@@ -17,7 +19,9 @@ import javax.lang.model.element.TypeElement;
  */
 @AutoService(Processor.class)
 public final class CastyProcessor extends AbstractProcessor {
-    private static final String PACKAGE = "dev.casty.annotation.";
+    /** The packages of Casty's annotations. */
+    private static final List<String> PACKAGES =
+            List.of("dev.casty.annotation.", "dev.casty.pool.", "dev.casty.schedule.", "dev.casty.topic.");
 
     private IncrementalBuild build;
     private RoundProcessor rounds;
@@ -40,7 +44,9 @@ public final class CastyProcessor extends AbstractProcessor {
     public Set<String> getSupportedAnnotationTypes() {
         boolean hasOptions =
                 isInitialized() && getSupportedOptions().stream().anyMatch(processingEnv.getOptions()::containsKey);
-        return Set.of(hasOptions || isInEclipse() ? "*" : PACKAGE + "*");
+        return hasOptions || isInEclipse()
+                ? Set.of("*")
+                : PACKAGES.stream().map(each -> each + "*").collect(Collectors.toUnmodifiableSet());
     }
 
     private boolean isInEclipse() {
@@ -64,7 +70,8 @@ public final class CastyProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         isUsed |= annotations.stream()
-                .anyMatch(each -> each.getQualifiedName().toString().startsWith(PACKAGE));
+                .anyMatch(each ->
+                        PACKAGES.stream().anyMatch(each.getQualifiedName().toString()::startsWith));
         if (isUsed) {
             rounds.processRound(annotations, round);
         }

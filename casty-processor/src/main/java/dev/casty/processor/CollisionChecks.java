@@ -4,24 +4,28 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.UnchangedActors;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.read.HostingReader;
 import dev.casty.processor.read.KeyReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.handler.ScheduleReader;
 import dev.casty.processor.read.source.BuildFolders;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.KeyPrefixCheck;
 import dev.casty.processor.validate.NameCollisionCheck;
+import dev.casty.processor.validate.hosting.ConfiguredNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 
-/** Compares the names and the key prefix of each actor with those of the module's other actors. */
+/** Compares the names, key prefix, schedules and pool of each actor with those of the module's other actors. */
 final class CollisionChecks {
     private final BuildFolders folders;
     private final NameCollisionCheck names = new NameCollisionCheck();
     private final KeyPrefixCheck prefixes = new KeyPrefixCheck();
+    private final ConfiguredNames configured = new ConfiguredNames();
     private final Set<ClassName> known = new HashSet<>();
     private boolean lacksUnchangedActors;
 
@@ -37,7 +41,8 @@ final class CollisionChecks {
             addUnchanged(compilation);
         }
         known.add(actor.name());
-        var collisions = Stream.concat(names.add(actor).stream(), prefixes.add(actor).stream())
+        var collisions = Stream.of(names.add(actor), prefixes.add(actor), configured.add(actor))
+                .flatMap(List::stream)
                 .toList();
         if (!collisions.isEmpty()) {
             // The developer may correct the other actor instead.
@@ -53,6 +58,10 @@ final class CollisionChecks {
                 known.add(name);
                 names.addUnchanged(name, StableNames.ofClass(actor));
                 KeyReader.prefixOf(actor).ifPresent(prefix -> prefixes.addUnchanged(name, prefix));
+                configured.addUnchanged(
+                        name,
+                        ScheduleReader.namesIn(compilation.elements(), actor),
+                        HostingReader.poolNameOf(actor).stream().toList());
             }
         }
     }

@@ -6,7 +6,9 @@ import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
 import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.read.HostingReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
+import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.Operations;
@@ -157,6 +159,9 @@ final class RoundProcessor {
                 .filter(each ->
                         !Operations.in(environment.getElementUtils(), each).isEmpty())
                 .forEach(names::addOperations);
+        actors.stream()
+                .filter(each -> Annotations.has(each, HostingReader.POOL))
+                .forEach(names::addPool);
         unions.forEach(names::addUnion);
         return Stream.of(
                         deferred.stream().flatMap(this::find),

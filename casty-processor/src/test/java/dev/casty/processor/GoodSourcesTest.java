@@ -71,6 +71,7 @@ class GoodSourcesTest {
                 "shop/CartDispatch.java",
                 "du/ShopContext.java",
                 "du/ShopDispatch.java",
+                "ho/ThumbnailsPool.java",
                 "m/WalletRef.java",
                 "m/WalletOp.java",
                 "u/Observers_OpenRef.java"

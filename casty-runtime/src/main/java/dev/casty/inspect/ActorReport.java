@@ -52,7 +52,7 @@ public record ActorReport(
     public record Failure(String cause, String message) {}
 
     /**
-     * A pending timer.
+     * A pending timer, or a subscription, which is listed as a timer that never fires.
      *
      * @param message the class name of the timer's message
      * @param due the time until the timer fires; zero or negative if its message is already in the mailbox

@@ -1,10 +1,13 @@
 package dev.casty.inspect;
 
+import dev.casty.pool.PoolStatus;
+import dev.casty.schedule.ScheduleStatus;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -86,5 +89,23 @@ public interface Inspector {
      */
     default Operations operations() {
         throw new UnsupportedOperationException(getClass().getName() + " does not support operations");
+    }
+
+    /**
+     * Returns the schedules that this system has started, sorted by name. One whose actor has yet to answer is missing.
+     * Does not block.
+     */
+    default List<ScheduleStatus> schedules() {
+        return List.of();
+    }
+
+    /** Returns the pools that this system has used, sorted by name. Does not block. */
+    default List<PoolStatus> pools() {
+        return List.of();
+    }
+
+    /** Returns the roles of this cluster node, of which a client has none. Empty for a single process. */
+    default Optional<Set<String>> roles() {
+        return Optional.empty();
     }
 }

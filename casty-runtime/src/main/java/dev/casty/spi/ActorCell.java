@@ -140,6 +140,15 @@ public interface ActorCell {
         throw new UnsupportedOperationException("this cell does not support events");
     }
 
+    /**
+     * Subscribes the actor to the events of another.
+     *
+     * @param ignored the events that are skipped, with their subclasses
+     */
+    default Cancellable subscribe(ActorRef emitter, EventPosition after, List<Class<?>> ignored) {
+        throw new UnsupportedOperationException("this cell does not support subscriptions");
+    }
+
     /** Returns the position of the actor's newest event. */
     default EventPosition eventPosition() {
         return EventPosition.START;

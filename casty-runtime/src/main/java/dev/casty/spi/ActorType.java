@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public abstract class ActorType<A, R extends ActorRef> {
+    /** The role of a class that declares none, and of a cluster node that declares none. */
+    public static final String MAIN_ROLE = "main";
+
     private static final int DEFAULT_RETAINED_REQUESTS = 10_000;
 
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */
@@ -180,6 +183,21 @@ public abstract class ActorType<A, R extends ActorRef> {
     /** Returns the limits that the handlers declare. */
     public List<LimitSettings> limits() {
         return List.of();
+    }
+
+    /** Returns the schedules that the handlers declare. */
+    public List<ScheduleType> schedules() {
+        return List.of();
+    }
+
+    /** Returns the descriptor of the class's pool, or null if it has no {@code @Pool}. */
+    public @Nullable PoolType<?> pool() {
+        return null;
+    }
+
+    /** Returns the role that a cluster node needs in order to host the class. */
+    public String role() {
+        return MAIN_ROLE;
     }
 
     /** Returns how long the actor remembers the id of a {@code once} request; see {@code @RequestRetention}. */

@@ -285,6 +285,12 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
         cell.emit(Objects.requireNonNull(event, "event"));
     }
 
+    /** Implements {@code subscribe}. */
+    protected final Cancellable subscribeTo(ActorRef emitter, EventPosition after, Class<?>... ignored) {
+        return cell.subscribe(
+                Objects.requireNonNull(emitter, "emitter"), Objects.requireNonNull(after, "after"), List.of(ignored));
+    }
+
     /** Implements {@code position}. */
     protected final EventPosition eventPosition() {
         return cell.eventPosition();

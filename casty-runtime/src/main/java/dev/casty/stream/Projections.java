@@ -17,7 +17,8 @@ import java.util.List;
 public interface Projections {
     /**
      * Starts a projection in this process, where it holds one connection per partition. A new projection begins with
-     * the oldest event. Start it in every process: they take turns, so that each event is committed once.
+     * the oldest event. Start it in every process: they take turns, so that each event is committed once. On a cluster
+     * node without the role {@code main}, this method does nothing.
      *
      * <p>A projection that has run before but has no position, because it was removed or renamed, is
      * {@linkplain #rebuild rebuilt} first. If that is refused, it stays suspended, and {@link #status} has the reason.

@@ -3,6 +3,7 @@ package dev.casty.spring;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.Journal;
+import dev.casty.spring.injection.PoolBeans;
 import dev.casty.spring.lifecycle.CallerDestruction;
 import dev.casty.spring.lifecycle.SystemLifecycle;
 import dev.casty.spring.lifecycle.ThreadPoolDrain;
@@ -52,6 +53,11 @@ public final class CastyAutoConfiguration {
     static ConfigurationCheck castyConfigurationCheck(
             CastyProperties properties, ConfigurableApplicationContext context) {
         return new ConfigurationCheck(properties, context);
+    }
+
+    @Bean
+    static PoolBeans castyPoolBeans() {
+        return new PoolBeans();
     }
 
     @Bean

@@ -34,6 +34,9 @@ import org.springframework.util.unit.DataSize;
  * @param propagateMdc Whether a handler gets the logging context (MDC) of the message's sender, on any node.
  * @param limits Numbers that replace those of the Limit annotations, by the name of the limit. Each entry may set
  *     concurrent, starts and per.
+ * @param schedules Times that replace those of the Schedule annotations, by the name of the schedule. Each entry may set
+ *     cron and zone. A cron of "-" pauses the schedule.
+ * @param pools Sizes that replace those of the Pool annotations, by the name of the pool. Each entry may set size.
  */
 @ConfigurationProperties("casty")
 record CastyProperties(
@@ -48,6 +51,8 @@ record CastyProperties(
         @DefaultValue("true") boolean destroyCallersFirst,
         @DefaultValue("true") boolean propagateMdc,
         @DefaultValue Map<String, Limit> limits,
+        @DefaultValue Map<String, Schedule> schedules,
+        @DefaultValue Map<String, Pool> pools,
         @DefaultValue Cluster cluster,
         @DefaultValue Postgres postgres,
         @DefaultValue Dashboard dashboard,
@@ -75,6 +80,21 @@ record CastyProperties(
             @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration per) {}
 
     /**
+     * The {@code casty.schedules.NAME.*} properties.
+     *
+     * @param cron Cron expression with five fields, or "-" to pause the schedule.
+     * @param zone Time zone of the expression, such as Europe/Berlin.
+     */
+    record Schedule(@Nullable String cron, @Nullable String zone) {}
+
+    /**
+     * The {@code casty.pools.NAME.*} properties.
+     *
+     * @param size Maximum number of workers in this process.
+     */
+    record Pool(@Nullable Integer size) {}
+
+    /**
      * The {@code casty.cluster.*} properties.
      *
      * @param enabled Whether to run the actor system as a cluster node.
@@ -89,6 +109,9 @@ record CastyProperties(
      * @param advertisedPort Port at which other nodes reach this node, if it differs from the port on which it listens.
      * @param zone Failure domain of this node, such as an availability zone or a rack, over which replicas are spread.
      *     An empty value means no zone. Not used with PostgreSQL.
+     * @param roles Roles of this node, which decide the actor classes that it hosts. Defaults to main, the role of all
+     *     durable classes and of those that declare none.
+     * @param client Whether this node has no role, so that it hosts nothing.
      * @param seeds Addresses of the nodes to contact in order to join the cluster, such as shop-0.shop:7100.
      * @param founders Addresses of the initial voting members, which decide who owns replicated actors. Defaults to the
      *     first five seeds, if there are at least two.
@@ -112,6 +135,8 @@ record CastyProperties(
             @Nullable String advertisedHost,
             @Nullable Integer advertisedPort,
             @Nullable String zone,
+            @DefaultValue List<String> roles,
+            @DefaultValue("false") boolean client,
             @DefaultValue List<String> seeds,
             @DefaultValue List<String> founders,
             @Nullable Duration joinTimeout,

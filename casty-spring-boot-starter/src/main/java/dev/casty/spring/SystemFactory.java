@@ -9,14 +9,17 @@ import dev.casty.cluster.ClusterTls;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.schedule.Cron;
 import dev.casty.spring.database.RollbackWarning;
 import dev.casty.spring.injection.BeanProvider;
 import dev.casty.spring.injection.EmptyCollections;
+import dev.casty.spring.injection.ScheduleTimes;
 import dev.casty.spring.lifecycle.TrainingRun;
 import dev.casty.spring.testcontext.CachedContextEvictor;
 import dev.casty.telemetry.MdcPropagation;
 import dev.casty.telemetry.SystemListener;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,6 +58,8 @@ final class SystemFactory {
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
         apply("casty.memory-budget", properties.memoryBudget(), size -> settings.memoryBudget(size.toBytes()));
         limits().forEach(settings::limit);
+        overrideSchedules(settings::schedule);
+        overridePools(settings::poolSize);
         ifSet(journal, settings::journal);
         if (properties.requireProvided()) {
             settings.requireProvided();
@@ -83,6 +88,8 @@ final class SystemFactory {
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
         apply("casty.memory-budget", properties.memoryBudget(), size -> settings.memoryBudget(size.toBytes()));
         limits().forEach(settings::limit);
+        overrideSchedules(settings::schedule);
+        overridePools(settings::poolSize);
         ifSet(journal(journalBean), settings::journal);
         if (properties.requireProvided()) {
             settings.requireProvided();
@@ -144,6 +151,23 @@ final class SystemFactory {
         return Stream.concat(own.build(), all(SystemListener.class));
     }
 
+    private void overrideSchedules(BiConsumer<String, Cron> setting) {
+        properties
+                .schedules()
+                .forEach((name, schedule) -> apply(
+                        "casty.schedules." + name,
+                        schedule,
+                        each -> setting.accept(
+                                name, ScheduleTimes.of(name, each.cron(), each.zone(), beans.getBeanClassLoader()))));
+    }
+
+    private void overridePools(BiConsumer<String, Integer> setting) {
+        properties
+                .pools()
+                .forEach((name, pool) ->
+                        apply("casty.pools." + name + ".size", pool.size(), size -> setting.accept(name, size)));
+    }
+
     private Stream<LimitOverride> limits() {
         return properties.limits().entrySet().stream().map(each -> override(each.getKey(), each.getValue()));
     }
@@ -180,6 +204,16 @@ final class SystemFactory {
         ifSet(cluster.advertisedPort(), settings::advertisedPort);
         if (StringUtils.hasLength(cluster.zone())) { // empty for an unset variable, as in ${ZONE:}
             apply("casty.cluster.zone", cluster.zone(), settings::zone);
+        }
+        if (cluster.client() && !cluster.roles().isEmpty()) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "casty.cluster.roles",
+                    cluster.roles(),
+                    "A client has no roles. Remove them, or casty.cluster.client");
+        } else if (cluster.client()) {
+            settings.client();
+        } else if (!cluster.roles().isEmpty()) {
+            apply("casty.cluster.roles", cluster.roles(), all -> settings.roles(all.toArray(String[]::new)));
         }
         ifSet(cluster.joinTimeout(), settings::joinTimeout);
         ifSet(cluster.leaveTimeout(), settings::leaveTimeout);

@@ -4,6 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.LimitOverride;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.schedule.Cron;
 import dev.casty.stream.Emitted;
 import dev.casty.testkit.ClusterStorage.Kind;
 import dev.casty.testkit.network.SimulatedNetwork;
@@ -14,6 +15,7 @@ import dev.casty.testkit.scheduler.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +88,24 @@ public final class ClusterSimulation implements AutoCloseable {
     /** Overrides the numbers of a {@code @Limit} on all nodes from now on, including those that start later. */
     public ClusterSimulation limit(LimitOverride override) {
         nodes.overrideLimit(override);
+        return this;
+    }
+
+    /** Like {@link Simulation#startSchedules}, on all nodes, including those that start later. */
+    public ClusterSimulation startSchedules(String... names) {
+        nodes.startSchedules(List.of(names));
+        return this;
+    }
+
+    /** Like {@link Simulation#schedule}, on all nodes, including those that start later. */
+    public ClusterSimulation schedule(String name, Cron cron) {
+        nodes.overrideSchedule(name, cron);
+        return this;
+    }
+
+    /** Like {@link Simulation#poolSize}, on all nodes, including those that start later. */
+    public ClusterSimulation poolSize(String name, int size) {
+        nodes.overridePoolSize(name, size);
         return this;
     }
 
@@ -325,6 +345,15 @@ public final class ClusterSimulation implements AutoCloseable {
     public int join() {
         scheduler.idleTime().recordFault(scheduler.now());
         return nodes.add();
+    }
+
+    /**
+     * Like {@link #join()}, for a node with these {@linkplain ClusterConfig#roles roles}, which it keeps when it
+     * restarts. A node without any is a client. All other nodes have only {@code "main"}.
+     */
+    public int join(Set<String> roles) {
+        nodes.setRoles(nodes.size(), roles);
+        return join();
     }
 
     /**

@@ -6,8 +6,11 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.schedule.Cron;
+import dev.casty.spi.ActorType;
 import dev.casty.testkit.network.SimulatedNetwork;
 import dev.casty.testkit.run.SimulationRun;
 import dev.casty.testkit.scheduler.SimulatedProcess;
@@ -48,6 +51,10 @@ final class SimulatedNodes {
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
     private final Map<Integer, Integer> protocolVersions = new HashMap<>();
     private final Map<String, LimitOverride> limits = new TreeMap<>();
+    private final Map<String, Cron> schedules = new TreeMap<>();
+    private final Map<String, Integer> poolSizes = new TreeMap<>();
+    private final ScheduleSelection startedSchedules = new ScheduleSelection();
+    private final Map<Integer, Set<String>> roles = new HashMap<>();
     private OptionalLong memoryBudget = OptionalLong.empty();
     private final Map<Integer, Release> releases = new HashMap<>();
 
@@ -109,6 +116,11 @@ final class SimulatedNodes {
         zones.put(number, zone);
     }
 
+    /** Sets the roles of a node, from its next start on. A client has none. */
+    void setRoles(int number, Set<String> names) {
+        roles.put(number, Set.copyOf(names));
+    }
+
     /** Runs a node without a journal, from its next start on. */
     void omitJournal(int number) {
         withoutJournal.add(number);
@@ -138,6 +150,25 @@ final class SimulatedNodes {
     void overrideLimit(LimitOverride override) {
         limits.put(override.name(), override);
         nodes.forEach(each -> each.overrideLimit(override));
+    }
+
+    void startSchedules(List<String> names) {
+        startedSchedules.add(
+                names,
+                IntStream.range(0, size())
+                        .filter(each -> port(each).isOpen())
+                        .<ScheduleSelection.Starter>mapToObj(each -> get(each)::startSchedules)
+                        .toList());
+    }
+
+    void overrideSchedule(String name, Cron cron) {
+        schedules.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(cron, "cron"));
+        nodes.forEach(each -> each.overrideSchedule(name, cron));
+    }
+
+    void overridePoolSize(String name, int size) {
+        poolSizes.put(name, SystemConfig.checkPoolSize(name, size));
+        nodes.forEach(each -> each.overridePoolSize(name, size));
     }
 
     void overrideMemoryBudget(long bytes) {
@@ -184,6 +215,7 @@ final class SimulatedNodes {
                 .toArray(NodeAddress[]::new);
         var node = create(number, running);
         node.join();
+        startedSchedules.startIn(node::startSchedules);
         return node;
     }
 
@@ -195,11 +227,20 @@ final class SimulatedNodes {
         } else {
             config.seeds(founders);
         }
-        if (!withoutJournal.contains(number)) {
+        var own = roles.getOrDefault(number, Set.of(ActorType.MAIN_ROLE));
+        if (own.isEmpty()) {
+            config.client();
+        } else {
+            config.roles(own.toArray(String[]::new));
+        }
+        if (!withoutJournal.contains(number)
+                && (own.contains(ActorType.MAIN_ROLE) || storage.journalOf(number) instanceof SharedJournal)) {
             config.journal(storage.journalOf(number));
         }
         Optional.ofNullable(zones.get(number)).ifPresent(config::zone);
         limits.values().forEach(config::limit);
+        schedules.forEach(config::schedule);
+        poolSizes.forEach(config::poolSize);
         memoryBudget.ifPresent(config::memoryBudget);
         storage.openAuthority(number).ifPresent(config::authority);
         return config;

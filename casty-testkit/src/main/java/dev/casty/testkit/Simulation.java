@@ -11,6 +11,7 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
+import dev.casty.schedule.Cron;
 import dev.casty.stream.Emitted;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.run.MonitoredTestRunner;
@@ -60,6 +61,9 @@ public final class Simulation implements AutoCloseable {
     private final VirtualClock clock;
     private final MutableProvider provisions = new MutableProvider();
     private final Map<String, LimitOverride> limits = new TreeMap<>();
+    private final Map<String, Cron> schedules = new TreeMap<>();
+    private final Map<String, Integer> poolSizes = new TreeMap<>();
+    private final ScheduleSelection startedSchedules = new ScheduleSelection();
     private final SplittableRandom random;
     private final Chance chance;
     private final @Nullable SimulatedDisk disk;
@@ -102,7 +106,9 @@ public final class Simulation implements AutoCloseable {
                         false,
                         SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
                         List.copyOf(limits.values()),
-                        memoryBudget),
+                        memoryBudget,
+                        new TreeMap<>(schedules),
+                        new TreeMap<>(poolSizes)),
                 platform,
                 new SingleNodeScopes());
     }
@@ -236,6 +242,32 @@ public final class Simulation implements AutoCloseable {
     public Simulation limit(LimitOverride override) {
         limits.put(override.name(), override);
         system.overrideLimit(override);
+        return this;
+    }
+
+    /**
+     * Starts the schedules with these names, or all of them if there are none. A simulation starts none by itself. They
+     * continue after a crash or a restart.
+     *
+     * @throws IllegalArgumentException if no schedule has one of the names
+     * @throws IllegalStateException if the simulation has no journal
+     */
+    public Simulation startSchedules(String... names) {
+        startedSchedules.add(List.of(names), List.of(system::startSchedules));
+        return this;
+    }
+
+    /** Overrides the times of a schedule from now on; see {@link ActorSystem.Builder#schedule}. */
+    public Simulation schedule(String name, Cron cron) {
+        schedules.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(cron, "cron"));
+        system.overrideSchedule(name, cron);
+        return this;
+    }
+
+    /** Overrides the size of a pool from now on; see {@link ActorSystem.Builder#poolSize}. */
+    public Simulation poolSize(String name, int size) {
+        poolSizes.put(name, SystemConfig.checkPoolSize(name, size));
+        system.overridePoolSize(name, size);
         return this;
     }
 
@@ -387,6 +419,7 @@ public final class Simulation implements AutoCloseable {
             return start();
         });
         fakes.respawnIn(system);
+        startedSchedules.startIn(system::startSchedules);
     }
 
     /**

@@ -1,12 +1,18 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.ActorSpec;
-import dev.casty.AskException;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.UnknownTypeException;
+import dev.casty.cluster.directory.Resolution.AskHome;
+import dev.casty.cluster.directory.Resolution.AskHost;
+import dev.casty.cluster.directory.Resolution.Found;
+import dev.casty.cluster.directory.Resolution.Later;
+import dev.casty.cluster.directory.Resolution.Refused;
 import dev.casty.cluster.link.ActorAddress;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
@@ -21,17 +27,17 @@ import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
+import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Locates unsharded clustered actors through the directory, and creates them if they don't exist.
  *
- * <p>Only the first home node of a name on the ring may create its actor, so concurrent spawns get the same one. The
- * actor stays where it was created for as long as that node lives, even if the ring changes.
+ * <p>Only the first home node of a name on the ring may create its actor, so concurrent spawns get the same one. If
+ * it lacks the actor's role, it chooses the next node on the ring that has it. The actor stays where it was created for as long as that node lives, even if the ring changes.
  * {@code ShardedActorLocator} is the counterpart for sharded actors. Confined to the event loop.
  */
 public final class DirectoryLookup implements ActorLocator {
@@ -54,6 +60,8 @@ public final class DirectoryLookup implements ActorLocator {
     private final HandoffTracker handoffs;
     private final MembershipView view;
     private final PeerLinks links;
+    private final MemberRoles roles;
+    private final RemoteCreations creations;
     private final ScopeCheck scopes;
     private final ActorLookups<Peer> searches;
 
@@ -73,6 +81,8 @@ public final class DirectoryLookup implements ActorLocator {
         this.handoffs = handoffs;
         this.view = view;
         links = context.links();
+        roles = new MemberRoles(self, view, links.negotiation());
+        creations = new RemoteCreations(self, directory, registrar, view, links.requests());
         this.scopes = scopes;
         searches = new ActorLookups<>(context, TIMEOUT_NANOS, this::locate);
     }
@@ -85,12 +95,14 @@ public final class DirectoryLookup implements ActorLocator {
     }
 
     private void locate(NamedTarget target, @Nullable ActorSpec<?> spec, @Nullable EncodedSpec encoded) {
-        var request = encoded == null ? null : new SpawnRequest(encoded, spec, self);
+        var request =
+                encoded == null ? null : new SpawnRequest(encoded, spec, EncodedSpec.isPinned(spec) ? self : null);
         lookUp(target.name(), target.type().stableName(), request, result -> {
             switch (result) {
                 case Found found -> settle(target, found.registration(), request);
                 case Refused refused -> searches.fail(target, refused.failure());
                 case AskHome ask -> askHome(target, encoded, ask.home());
+                case AskHost ask -> throw new AssertionError(ask);
                 case Later later -> locateAgain(target);
             }
         });
@@ -113,6 +125,14 @@ public final class DirectoryLookup implements ActorLocator {
                 var failure = cells.absenceFailure(registration.name());
                 searches.fail(target, () -> failure);
             }
+        } else if (isMisplaced(target, registration.host())) {
+            searches.fail(
+                    target,
+                    () -> new OwnerUnavailableException(
+                            target.path() + " needs the role " + target.type().role()
+                                    + ", but " + registration.host().address()
+                                    + " has created it, whose version of Casty has no"
+                                    + " roles. The message was not handled; upgrade or stop that node"));
         } else {
             var link = links.to(registration.host());
             // Precedes the first message, in case the host hasn't received the registration yet. Older versions ignore
@@ -125,6 +145,11 @@ public final class DirectoryLookup implements ActorLocator {
             });
             target.found(link);
         }
+    }
+
+    private boolean isMisplaced(NamedTarget target, Peer host) {
+        return !target.type().role().equals(ActorType.MAIN_ROLE)
+                && links.to(host).lacks(Capability.ROLES);
     }
 
     private void locateAgain(NamedTarget target) {
@@ -178,7 +203,7 @@ public final class DirectoryLookup implements ActorLocator {
     /** Wakes the named actor or one of its descendants for a reminder, if its state is on this node. */
     public void wake(String name, List<String> below) {
         directory.find(name).filter(each -> !each.isGone()).ifPresent(result -> {
-            var request = new SpawnRequest(result.encoded(), null, self);
+            var request = new SpawnRequest(result.encoded(), null, null);
             if (lookUp(name, result.encoded().type(), request) instanceof Found found
                     && found.registration().host().equals(self)) {
                 var cell = cells.hostedForWakeUp(name);
@@ -204,7 +229,7 @@ public final class DirectoryLookup implements ActorLocator {
         int flag = Primitives.readByte(item);
         var request = flag == NO_SPEC
                 ? null
-                : new SpawnRequest(EncodedSpec.read(item), null, flag == SPEC_FOR_ASKER ? from.peer() : self);
+                : new SpawnRequest(EncodedSpec.read(item), null, flag == SPEC_FOR_ASKER ? from.peer() : null);
         lookUp(
                 name,
                 type,
@@ -218,35 +243,36 @@ public final class DirectoryLookup implements ActorLocator {
                                     out.writeByte(REFUSED), refused.failure().get());
                         // The two nodes disagree about the membership.
                         case AskHome home -> out.writeByte(NOT_HOME);
+                        case AskHost ask -> throw new AssertionError(ask);
                         case Later later -> out.writeByte(NOT_HOME);
                     }
                 }));
     }
-
-    /** The result of a local lookup: either an answer or the next step. */
-    private sealed interface Resolution {}
-
-    private record Found(Registration registration) implements Resolution {}
-
-    private record Refused(Supplier<AskException> failure) implements Resolution {}
-
-    private record AskHome(Peer home) implements Resolution {}
-
-    /** The answer is not known yet, so the lookup must be retried. */
-    private record Later() implements Resolution {}
 
     /**
      * A request to create the actor if it doesn't exist.
      *
      * @param encoded the serialized spec
      * @param spec the original spec, if the request is local
-     * @param host where to create the actor, if the decision is this node's
+     * @param pinnedTo the node on which the actor must run, if any
      */
     private record SpawnRequest(
-            EncodedSpec encoded, @Nullable ActorSpec<?> spec, Peer host) {}
+            EncodedSpec encoded,
+            @Nullable ActorSpec<?> spec,
+            @Nullable Peer pinnedTo) {}
 
     /** Resolves a name, asynchronously if the journal or other nodes must be checked first. */
     private void lookUp(String name, String type, @Nullable SpawnRequest request, Consumer<Resolution> then) {
+        lookUpChecked(name, type, request, result -> {
+            if (result instanceof AskHost(var proposed)) {
+                creations.request(proposed, then);
+            } else {
+                then.accept(result);
+            }
+        });
+    }
+
+    private void lookUpChecked(String name, String type, @Nullable SpawnRequest request, Consumer<Resolution> then) {
         var other = request == null ? null : boundToOtherClass(name, type);
         var host = other == null ? null : hostOf(other);
         if (host != null && !host.equals(self)) {
@@ -254,7 +280,7 @@ public final class DirectoryLookup implements ActorLocator {
         } else if (other != null
                 && host != null
                 && request != null
-                && request.host().equals(self)) {
+                && (request.pinnedTo() == null || request.pinnedTo().equals(self))) {
             registrar.replaceIfDeleted(
                     other, request.encoded(), request.spec(), () -> then.accept(lookUp(name, type, request)));
         } else if (request == null || !isCreatedHere(name)) {
@@ -341,12 +367,12 @@ public final class DirectoryLookup implements ActorLocator {
         if (!home.equals(self)) {
             return new AskHome(home);
         }
-        return handoffs.isComplete() ? create(name, registered, request) : new Later();
+        return handoffs.isComplete() && !creations.isPending(name) ? create(name, registered, request) : new Later();
     }
 
     private Resolution create(String name, @Nullable Registration registered, @Nullable SpawnRequest request) {
         var effective = request == null && registered != null && registered.state() == Registration.State.ACTIVE
-                ? new SpawnRequest(registered.encoded(), null, self)
+                ? new SpawnRequest(registered.encoded(), null, null)
                 : request;
         if (effective == null) {
             return new Refused(
@@ -354,18 +380,32 @@ public final class DirectoryLookup implements ActorLocator {
                             .cause());
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
-        var registration =
-                new Registration(name, effective.encoded(), effective.host(), version, Registration.State.ACTIVE);
-        registrar.register(registration);
+        if (effective.pinnedTo() != null) {
+            return register(name, effective, effective.pinnedTo(), version);
+        }
+        var role = cells.roleOf(effective.encoded());
+        var candidates = roles.own().contains(role) ? List.of(self) : roles.preferenceOf(name, 1, role);
+        if (candidates.isEmpty()) {
+            return new Refused(
+                    () -> new OwnerUnavailableException(ActorPaths.pathOf(name) + " needs a node with the role " + role
+                            + ", and the cluster has none. The message was not handled; start such a node"));
+        }
+        var host = candidates.getFirst();
+        if (host.equals(self)) {
+            return register(name, effective, self, version);
+        }
+        return roles.of(host).isEmpty()
+                ? new Later()
+                : new AskHost(new Registration(name, effective.encoded(), host, version, Registration.State.ACTIVE));
+    }
+
+    private Resolution register(String name, SpawnRequest request, Peer host, long version) {
+        var registration = new Registration(name, request.encoded(), host, version, Registration.State.ACTIVE);
         try {
-            if (effective.host().equals(self)) {
-                cells.spawn(registration, effective.spec());
-            }
+            registrar.create(registration, request.spec());
+            return new Found(registration);
         } catch (UnknownTypeException e) {
-            // Withdraw the registration, so that no other caller is directed here.
-            registrar.register(registration.next(self, Registration.State.GONE));
             return new Refused(() -> e);
         }
-        return new Found(registration);
     }
 }

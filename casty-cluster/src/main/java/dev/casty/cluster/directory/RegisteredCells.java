@@ -21,8 +21,10 @@ import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.spi.ActorType;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public final class RegisteredCells implements HostedActors {
     private final NamedTargets targets;
     private final HandoverOrdering handovers;
     private final HostedSystem events;
+    private final Set<String> ownRoles;
     private final Map<String, Running> cells = new HashMap<>();
 
     private volatile Object ownership = new Object();
@@ -50,10 +53,20 @@ public final class RegisteredCells implements HostedActors {
         this.targets = targets;
         handovers = context.handovers();
         events = context.local();
+        ownRoles = context.links().negotiation().ownRoles();
     }
 
     /** A local actor and the version of the registration under which it runs. */
     private record Running(HostedActor cell, long version) {}
+
+    /** Returns the role that this node's release of the class needs. An unknown class fails where it is created. */
+    String roleOf(EncodedSpec encoded) {
+        try {
+            return factory.typeOf(encoded).role();
+        } catch (CodecException e) {
+            return ActorType.MAIN_ROLE;
+        }
+    }
 
     /** Returns whether this node has an actor with this name, even a passivated one. */
     boolean has(String name) {
@@ -120,6 +133,11 @@ public final class RegisteredCells implements HostedActors {
 
     private HostedActor start(Registration registration, Function<String, HostedActor> create) {
         var path = ActorPaths.pathOf(registration.name());
+        var role = roleOf(registration.encoded());
+        if (!ownRoles.contains(role)) { // a home with another release of the class may have chosen this node
+            throw new UnknownTypeException(
+                    path + " can't be created on " + self.address() + ", which lacks the role " + role);
+        }
         try {
             return register(registration, create.apply(path));
         } catch (CodecException | IllegalArgumentException | IllegalStateException e) {

@@ -188,6 +188,24 @@ public final class Registrar implements BoundDeletions {
                 && homes.isHeldHere(received);
     }
 
+    /**
+     * Registers a new actor, and starts it if this node is its host.
+     *
+     * @throws UnknownTypeException if it can't be created here
+     */
+    void create(Registration registration, @Nullable ActorSpec<?> given) {
+        register(registration);
+        try {
+            if (registration.host().equals(self)) {
+                cells.spawn(registration, given);
+            }
+        } catch (UnknownTypeException e) {
+            // Withdraw the registration, so that no other caller is directed here.
+            register(registration.next(self, Registration.State.GONE));
+            throw e;
+        }
+    }
+
     /** Applies and publishes a registration created by this node. */
     void register(Registration registration) {
         boolean isAwaited = registration.host().equals(self) && deletions.remove(registration.name()) != null;

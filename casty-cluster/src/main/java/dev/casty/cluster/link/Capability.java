@@ -59,7 +59,9 @@ public enum Capability {
     SCOPE_SUMMARIES("scope-summaries"),
 
     /** Acknowledges the notice that an actor is stopping, and needs it only if it may have a route to that actor. */
-    STOP_NOTICES("stop-notices");
+    STOP_NOTICES("stop-notices"),
+    /** Announces its roles, places actors only on nodes with their role, and creates an actor when its home asks. */
+    ROLES("roles");
 
     private final String wireName;
 

@@ -37,6 +37,7 @@ public final class Negotiation {
     private volatile Capabilities own;
     private final Map<Peer, Capabilities> peers = new ConcurrentHashMap<>();
     private volatile boolean hasMetOlderVersion;
+    private volatile boolean hasMetOtherRoles;
 
     Negotiation(Transport transport) {
         this.transport = transport;
@@ -45,7 +46,22 @@ public final class Negotiation {
 
     /** Sets the zone that this node announces. Call it before the transport starts. */
     public void declareZone(String zone) {
-        own = new Capabilities(own.version(), own.features(), zone);
+        own = new Capabilities(own.version(), own.features(), zone, own.roles());
+    }
+
+    /** Sets the roles that this node announces. Call it before the transport starts. */
+    public void declareRoles(Set<String> roles) {
+        own = new Capabilities(own.version(), own.features(), own.zone(), roles);
+        hasMetOtherRoles |= !roles.equals(Capabilities.ONLY_MAIN);
+    }
+
+    public Set<String> ownRoles() {
+        return own.roles();
+    }
+
+    /** Returns whether this node or any peer has ever announced other roles than {@code main}. */
+    boolean hasMetOtherRoles() {
+        return hasMetOtherRoles;
     }
 
     /** Returns this node's capabilities as its peers learn them. */
@@ -132,6 +148,9 @@ public final class Negotiation {
     private void record(Peer peer, Capabilities announced) {
         if (!Stream.of(Capability.values()).allMatch(announced::has)) {
             hasMetOlderVersion = true;
+        }
+        if (!announced.roles().equals(Capabilities.ONLY_MAIN)) {
+            hasMetOtherRoles = true;
         }
         if (peers.putIfAbsent(peer, announced) == null && announced.version() != own.version()) {
             LOG.info(

@@ -12,7 +12,8 @@ public enum RequestKind {
     SPAWNING(6, Capability.PENDING_SPAWNS),
     BACKUP(7, Capability.BACKUP),
     SCOPES(8, Capability.SCOPE_SUMMARIES),
-    STOP_NOTICE(9, Capability.STOP_NOTICES);
+    STOP_NOTICE(9, Capability.STOP_NOTICES),
+    CREATION(10, Capability.ROLES);
 
     final int code;
     final Capability capability;

@@ -43,6 +43,11 @@ record ClusterHost(
     }
 
     @Override
+    public boolean hasRole(String role) {
+        return wiring.ownRoles.contains(role);
+    }
+
+    @Override
     public RefCodec addressesInState(String path) {
         return ShardedName.isKey(path) ? refsInShards : refsInOwnStates;
     }

@@ -40,7 +40,9 @@ final class ClusterKeyedActors implements KeyedSystem {
         var scope = scopes.get(key);
         if (scope == null) {
             scope = key.type().durable() ? storageScope(key).key() : "";
-            wiring.local.checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
+            if (wiring.hosts(key.type())) {
+                wiring.local.checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
+            }
             scopes.put(key, scope);
         }
         return wiring.targets.keyedTarget(scope.concat(name), key.type());

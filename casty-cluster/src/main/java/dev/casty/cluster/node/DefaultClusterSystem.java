@@ -25,13 +25,18 @@ import dev.casty.runtime.actor.host.HealthChecks;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.inspection.CastyVersion;
+import dev.casty.runtime.durable.schedule.DeclaredSchedules;
 import dev.casty.runtime.durable.spec.DependencyCheck;
 import dev.casty.runtime.durable.spec.StorageSupport;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.schedule.Cron;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.PoolSystem;
+import dev.casty.spi.PoolType;
 import dev.casty.spi.QuerySource;
 import dev.casty.spi.Target;
 import dev.casty.stream.Emitted;
@@ -44,15 +49,18 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The implementation of {@link ClusterSystem}, which creates a {@link ClusterNode} from the configuration and joins it. */
-public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, EventSource, HealthChecks {
+public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, PoolSystem, EventSource, HealthChecks {
     /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int COMPATIBILITY_WAIT_PERIODS = 5;
 
@@ -63,6 +71,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     private final ClusterNode node;
     private final NodeComponents wiring;
     private final NodeHealth health;
+    private final RoleCoverage roles;
+
+    /** A simulation starts its schedules itself. */
+    private final boolean startsSchedules;
+
     private final DefaultFounders defaultFounders;
     private final ScopeValidator scopes;
     private final ClusterKeyedActors keyed;
@@ -95,6 +108,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             List<SystemListener> listeners,
             boolean holdsBackgroundWork) {
         this.config = config;
+        startsSchedules = platform.isProduction();
         events = new MemberEventPublisher(platform.callbacks(), transport.loop()::nanoTime);
         var journal = config.journal() == null ? null : new JournalOpener(config.journal());
         var name = transport.address().toString();
@@ -108,7 +122,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
                     holdsBackgroundWork,
                     config.shutdownTimeout(),
                     config.limits(),
-                    config.memoryBudget());
+                    config.memoryBudget(),
+                    config.schedules(),
+                    config.poolSizes());
             wiring = new NodeComponents(this, config, local, transport, platform, types, events::publish);
             node = new ClusterNode(wiring);
         } catch (RuntimeException | Error e) {
@@ -122,7 +138,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
         keyed = new ClusterKeyedActors(wiring, scopes, config.keyedScope(), platform);
         keyedScope = new KeyedScopeCheck(wiring, config.keyedScope(), scopes.effective(config.keyedScope()), types);
-        health = new NodeHealth(node, DefaultFounders.of(config), keyedScope::reasons);
+        roles = new RoleCoverage(wiring.roles, types, platform.clock());
+        health = new NodeHealth(node, DefaultFounders.of(config), keyedScope::reasons, roles);
     }
 
     /** Starts a node with the real network, threads and clock. */
@@ -133,11 +150,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         var settings = security.transportSettings(config);
         CastyVersion.log();
         var types = WireTypes.load();
-        DependencyCheck.check(bind.toString(), config.provisions());
-        if (config.journal() == null) {
-            DependencyCheck.logStorageProblems(bind.toString(), StorageSupport.REPLICAS);
-        } else if (!(config.journal() instanceof SharedJournal)) {
-            DependencyCheck.checkStorage(bind.toString(), config.provisions(), StorageSupport.REPLICAS);
+        DependencyCheck.check(bind.toString(), config.provisions(), config.roles()::contains);
+        if (config.roles().contains(ActorType.MAIN_ROLE)) {
+            checkStorage(bind.toString(), config);
         }
         var transport = NettyTransport.bind(settings);
         var platform = Platform.production(transport.address().toString(), config.workers());
@@ -152,6 +167,15 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         }
         started.join(security);
         return started;
+    }
+
+    private static void checkStorage(String name, ClusterConfig config) {
+        if (config.journal() == null) {
+            new DeclaredSchedules(TypeIndex.withSchedules(), config.schedules()).requireNone(name);
+            DependencyCheck.logStorageProblems(name, StorageSupport.REPLICAS);
+        } else if (!(config.journal() instanceof SharedJournal)) {
+            DependencyCheck.checkStorage(name, config.provisions(), StorageSupport.REPLICAS);
+        }
     }
 
     /** Starts the node and waits until it has joined a cluster or is its first node. Stops the node on failure. */
@@ -171,7 +195,20 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         requireCompatiblePeers();
         wiring.match.setJoining(false);
         keyedScope.awaitResult();
+        try {
+            if (startsSchedules) {
+                startSchedules(any -> true);
+            }
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
         health.onJoined();
+    }
+
+    /** Starts the selected schedules if this node has the role {@code main}, and returns the names of all. */
+    public List<String> startSchedules(Predicate<String> selected) {
+        return node.local().startSchedules(selected.and(any -> wiring.roles.isMain()));
     }
 
     /** Leaves again gracefully if this application version can't run the actors of the other members. */
@@ -182,7 +219,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         while (!wiring.match.hasHeardFrom(wiring.view.others()) && local.nanoTime() - deadline < 0) {
             local.park(POLL_NANOS);
         }
-        wiring.match.incompatibility().ifPresent(text -> {
+        wiring.match.incompatibility().or(roles::obstacle).ifPresent(text -> {
             close();
             throw new IllegalStateException(address() + " leaves the cluster again, because " + text);
         });
@@ -193,6 +230,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         if (node.mode().hasFounders()) {
             node.replicas().whenFoundersAreNeeded(defaultFounders::bootstrap);
             node.start(config.seeds());
+            if (!wiring.roles.isMain() && defaultFounders.lacksJournal()) {
+                throw new IllegalStateException(
+                        address() + " lacks the role main, but would be a founder, because it is"
+                                + " one of the seeds: remove it from the seeds of all nodes, or name the founders");
+            }
             if (!config.founders().isEmpty()) {
                 node.replicas().bootstrap(new ConfiguredFounders(config.founders(), true));
             }
@@ -205,7 +247,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         new JoinWait(node, config).await();
         node.recordClusterId();
         requireOwnJournal();
-        node.local().startReadModels();
+        if (wiring.roles.isMain()) {
+            node.local().startReadModels();
+        }
     }
 
     private void requireOwnJournal() {
@@ -244,6 +288,16 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         node.local().overrideLimit(override);
     }
 
+    /** Replaces the times of a schedule on a running node, for simulations. */
+    public void overrideSchedule(String name, Cron cron) {
+        node.local().overrideSchedule(name, cron);
+    }
+
+    /** Replaces the size of a pool on a running node, for simulations. */
+    public void overridePoolSize(String name, int size) {
+        node.local().overridePoolSize(name, size);
+    }
+
     /** Replaces the memory budget of a running node, for simulations. */
     public void overrideMemoryBudget(long bytes) {
         node.local().overrideMemoryBudget(bytes);
@@ -264,6 +318,19 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         return node.members().stream()
                 .map(each -> new Member(each.address().toString(), each.address()))
                 .toList();
+    }
+
+    @Override
+    public Set<String> rolesOf(Member member) {
+        return Optional.ofNullable(wiring.view.liveAt(
+                        Objects.requireNonNull(member, "member").address()))
+                .flatMap(wiring.roles::of)
+                .orElse(Set.of());
+    }
+
+    @Override
+    public Target poolTarget(PoolType<?> pool) {
+        return node.local().poolTarget(pool);
     }
 
     @Override
@@ -366,7 +433,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public List<Figure> figures() {
-        return ClusterMetrics.of(wiring, node.founders());
+        return Stream.concat(ClusterMetrics.of(wiring, node.founders()).stream(), roles.figures().stream())
+                .toList();
     }
 
     @Override

@@ -100,13 +100,13 @@ final class GracefulLeave {
     private void run(Consumer<Risks> onRisks) {
         problem = null;
         long workDeadline = local.nanoTime() + wiring.settings.drainTimeoutNanos();
-        boolean isLast = isAlone();
+        boolean isLast = hasNoSuccessor();
         if (!isLast) {
             handover().ifPresent(each -> handOver(each, workDeadline, onRisks));
         }
         wiring.markLeaving();
         local.stopActors(Math.max(0, workDeadline - local.nanoTime()));
-        if (isLast && !wiring.mode.hasFounders()) {
+        if (isLast && !wiring.mode.hasFounders() && wiring.roles.isMain()) {
             resign();
         }
         if (!await(STEP_TIMEOUT_NANOS, this::handOverUnownedStates) && !isAlone()) {
@@ -126,7 +126,7 @@ final class GracefulLeave {
 
     private Optional<Handover> handover() {
         var owners = wiring.sharding.owners();
-        if (owners != null) {
+        if (owners != null && wiring.roles.isMain()) {
             handover.compareAndSet(null, new Handover(wiring.sharding, owners));
         }
         return Optional.ofNullable(handover.get());
@@ -139,16 +139,16 @@ final class GracefulLeave {
             running.start();
             started.run();
         });
-        BooleanSupplier isOver = () -> running.isFinished() || isAlone();
+        BooleanSupplier isOver = () -> running.isFinished() || hasNoSuccessor();
         if (!wiring.await(workDeadline + takeoverNanos - local.nanoTime(), isOver)) {
             awaitWhileProgressing(running, takeoverNanos, isOver);
         }
         boolean isFinished = running.isFinished();
-        var risks = isAlone() ? List.<String>of() : describe(running::risks);
+        var risks = hasNoSuccessor() ? List.<String>of() : describe(running::risks);
         if (!risks.isEmpty()) {
             onRisks.accept(new Risks(risks, isFinished));
         }
-        if (!running.isFinished() && !isAlone()) {
+        if (!running.isFinished() && !hasNoSuccessor()) {
             resign();
             loop.execute(wiring.sharding::announceLeaving);
         }
@@ -179,10 +179,12 @@ final class GracefulLeave {
                 List.of("its event loop is stalled, so it may still have replicas or a vote that is needed"));
     }
 
-    /**
-     * Returns whether no node is left to take over, or another thread has closed this node. The actors then resume from
-     * the journals at the next start.
-     */
+    /** Returns whether no node is left to take over the shards. Their actors then resume from the journals at the next start. */
+    private boolean hasNoSuccessor() {
+        return isAlone() || wiring.roles.isOnlyMain();
+    }
+
+    /** Returns whether no other node is left, or another thread has closed this node. */
     private boolean isAlone() {
         return wiring.view.isAlone() || wiring.isClosing();
     }

@@ -46,6 +46,10 @@ final class MixedVersions {
         CALLS_AND_EVENTS(
                 Capability.CALLS_AND_EVENTS,
                 waiting("calls, once requests, events, tombstones and stashed deliveries")),
+        ROLES(
+                Capability.ROLES,
+                "has no roles, so it may place actors and states on the wrong nodes, where they are rejected. Upgrade"
+                        + " or stop those nodes"),
         DELIVERY_TERMS(
                 Capability.DELIVERY_TERMS, waiting("compensate, deliverToExisting and calls without a deadline"));
 
@@ -71,6 +75,9 @@ final class MixedVersions {
         this.wallMillis = wallMillis;
         if (sharesJournal) {
             add(Need.LOST_COMMITS);
+        }
+        if (!negotiation.ownRoles().equals(Capabilities.ONLY_MAIN)) {
+            add(Need.ROLES);
         }
     }
 

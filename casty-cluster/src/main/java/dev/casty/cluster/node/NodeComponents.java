@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
+import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.link.RequestKind;
@@ -52,8 +53,10 @@ import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.spi.ActorType;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,6 +81,8 @@ final class NodeComponents {
     final StorageMode mode;
     final PeerEventDispatcher peers;
     final MembershipView view;
+    final Set<String> ownRoles;
+    final MemberRoles roles;
     final Relays detours;
     final PeerLinks links;
     final HostedSystem local;
@@ -122,6 +127,7 @@ final class NodeComponents {
             TypeIndex types,
             Consumer<MembershipChange> listener) {
         this.system = system;
+        ownRoles = config.roles();
         this.transport = transport;
         loop = transport.loop();
         peers = new PeerEventDispatcher(this, listener);
@@ -157,6 +163,8 @@ final class NodeComponents {
         connectFailures = new ConnectFailureLog(local::wallMillis);
         detours = new Relays(transport, view);
         links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
+        links.negotiation().declareRoles(ownRoles);
+        roles = new MemberRoles(self, view, links.negotiation());
         versions = new MixedVersions(view, links.negotiation(), self, mode.sharesJournal(), local::wallMillis);
         var tables = new MessageTables();
         lost = new LostMessages(tables, refs, local);
@@ -213,7 +221,7 @@ final class NodeComponents {
                 settings,
                 config.zone().orElse(""),
                 this::isClosing,
-                new StartupHold(localConfig.holdsBackgroundWork()));
+                roles.isMain() ? new StartupHold(localConfig.holdsBackgroundWork()) : StartupHold.permanent());
         sharding = mode.createStorage(shardContext).services();
         scopes = sharding.scopes();
         if (journal != null) {
@@ -260,6 +268,11 @@ final class NodeComponents {
 
     SeedStatus seeds() {
         return seeds;
+    }
+
+    /** Returns whether the cluster may place actors of a class on this node. */
+    boolean hosts(ActorType<?, ?> type) {
+        return ownRoles.contains(type.role());
     }
 
     private void checkScope(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done) {

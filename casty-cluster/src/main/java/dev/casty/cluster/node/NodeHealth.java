@@ -20,13 +20,15 @@ final class NodeHealth {
     private final NodeComponents wiring;
     private final List<String> configuredFounders;
     private final Supplier<List<Reason>> keyedScope;
+    private final RoleCoverage roles;
     private final Instant startTime;
     private final long startNanos;
     private volatile boolean joined;
     private volatile @Nullable Instant leavingSince;
 
-    NodeHealth(ClusterNode node, List<NodeAddress> founders, Supplier<List<Reason>> keyedScope) {
+    NodeHealth(ClusterNode node, List<NodeAddress> founders, Supplier<List<Reason>> keyedScope, RoleCoverage roles) {
         this.node = node;
+        this.roles = roles;
         this.keyedScope = keyedScope;
         wiring = node.wiring();
         configuredFounders = founders.stream().map(NodeAddress::toString).toList();
@@ -67,6 +69,7 @@ final class NodeHealth {
         reasons.addAll(wiring.versions.warnings());
         wiring.sharding.storage().warnings().forEach(each -> reasons.add(toReason(each)));
         reasons.addAll(missingClasses());
+        reasons.addAll(roles.warnings());
         reasons.addAll(expiringCertificates());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
@@ -158,6 +161,7 @@ final class NodeHealth {
     private Optional<Reason> missingMajority() {
         var owners = wiring.sharding.owners();
         boolean isMissing = owners != null
+                && wiring.roles.isMain()
                 && !owners.lease().wasHeld()
                 && node.mode().hasFounders()
                 && leavingSince == null

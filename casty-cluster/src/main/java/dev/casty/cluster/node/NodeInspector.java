@@ -19,6 +19,8 @@ import dev.casty.inspect.OtherNodes;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.SystemReport;
+import dev.casty.pool.PoolStatus;
+import dev.casty.schedule.ScheduleStatus;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -76,6 +79,21 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     @Override
     public CompletableFuture<Optional<JournalSummary>> journal() {
         return local.journal();
+    }
+
+    @Override
+    public List<ScheduleStatus> schedules() {
+        return local.schedules();
+    }
+
+    @Override
+    public List<PoolStatus> pools() {
+        return local.pools();
+    }
+
+    @Override
+    public Optional<Set<String>> roles() {
+        return Optional.of(wiring.ownRoles);
     }
 
     @Override

@@ -114,6 +114,7 @@ record PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> lis
             case LEFT, FAILED -> {
                 wiring.local.listeners().linkDown(peer.address().toString());
                 onPeerDown(peer);
+                wiring.local.checkSchedules();
             }
         }
         listener.accept(change);

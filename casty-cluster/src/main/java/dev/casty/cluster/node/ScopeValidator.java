@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.shard.Shard;
+import dev.casty.spi.ActorType;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class ScopeValidator {
         if (!(spec.scope() instanceof ClusterScope scope)) {
             throw new IllegalArgumentException(spec.scope() + " is not a cluster scope; see ClusterScope");
         }
+        checkRole(spec.type(), scope);
         if (scope.isSingleton() && spec.passivateAfter().isPresent()) {
             throw new IllegalArgumentException(
                     "a singleton always runs, so it must not be passivated: leave passivateAfter out of its spec");
@@ -53,8 +55,20 @@ final class ScopeValidator {
         if (scope.replicas() > 1) {
             return validateReplicated(spec, scope);
         }
-        node.local().checkSpec(ActorPaths.pathOf(name), spec);
+        if (node.wiring().hosts(spec.type())) {
+            node.local().checkSpec(ActorPaths.pathOf(name), spec);
+        }
         return spec;
+    }
+
+    private void checkRole(ActorType<?, ?> type, ClusterScope scope) {
+        if (scope.isSingleton() && !type.role().equals(ActorType.MAIN_ROLE)) {
+            throw new IllegalArgumentException(type.name() + " has the role " + type.role() + ", but singletons run on"
+                    + " the nodes with the role main: use ClusterScope.cluster(), or make the class @Keyed");
+        } else if (scope.isPinned() && !node.wiring().hosts(type)) {
+            throw new IllegalStateException(type.name() + " needs the role " + type.role() + ", which " + node.id()
+                    + " lacks, so it can't be pinned to this node: leave onThisNode() out");
+        }
     }
 
     /** The state is stored once, regardless of the scope's replica count, and any node can resume from it. */

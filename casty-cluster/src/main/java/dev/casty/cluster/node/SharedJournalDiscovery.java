@@ -11,6 +11,7 @@ import dev.casty.cluster.sharedjournal.admission.ProcessMarkers;
 import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.journal.OpenSharedJournal;
+import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Optional;
@@ -103,8 +104,12 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
         });
     }
 
+    /** A node without the role {@code main} is never listed, but the others know it once it has met one that is. */
     @Override
     public boolean isListed() {
+        if (!wiring.roles.isMain()) {
+            return !wiring.roles.membersWith(ActorType.MAIN_ROLE).isEmpty();
+        }
         var owners = wiring.sharding.owners();
         return owners != null && owners.roster().contains(wiring.self.uid());
     }

@@ -57,6 +57,9 @@ public final class OwnershipService {
         admission = new OwnershipAdmission(context, peers, protocol.sharesJournal());
         roster.admitIf(admission::admits);
         resolver = new ShardOwnerResolver(protocol, monitor, admission);
+        if (hold.isPermanent()) {
+            resolver.leave();
+        }
         rebalancer = new Rebalancer(protocol);
         drain = new ShardDrain(loop, roster, rebalancer, protocol.drain());
         unreachable = new UnreachableOwners(owned, peers, protocol.sharesJournal());
@@ -71,7 +74,7 @@ public final class OwnershipService {
         check();
     }
 
-    /** Replaces {@link #start} if the journal is stale: the node takes no shards, but still looks up owners. */
+    /** Replaces {@link #start} if the journal is stale or the hold permanent: the node takes no shards, but still looks up owners. */
     public void startWithoutOwning() {
         resolver.leave();
         pollRoster();
@@ -185,16 +188,28 @@ public final class OwnershipService {
 
     /** Finds a shard's owner, and claims the shard if it has none and this node is next in line. */
     public void find(Shard shard, Consumer<ShardOwner> callback) {
-        if (hold.isHeld()) {
+        if (hold.isPermanent()) {
+            findElsewhere(shard, callback);
+        } else if (hold.isHeld()) {
             roster.refresh(() -> findWithCurrentRoster(shard, callback));
         } else {
             resolver.find(shard, callback);
         }
     }
 
+    /** This node reads the roster only once per lease, so a failure may mean that it knows none of the current owners. */
+    private void findElsewhere(Shard shard, Consumer<ShardOwner> callback) {
+        resolver.find(shard, owner -> {
+            if (owner instanceof ShardOwner.Unavailable) {
+                roster.refresh(() -> {});
+            }
+            callback.accept(owner);
+        });
+    }
+
     /** The starting application may itself be waiting for the shard, so the hold must not keep it unavailable. */
     private void findWithCurrentRoster(Shard shard, Consumer<ShardOwner> callback) {
-        if (hold.isHeld() && !roster.canDoWithoutThisNode(shard)) {
+        if (hold.isHeld() && !hold.isPermanent() && !roster.canDoWithoutThisNode(shard)) {
             LOG.info(
                     "{} starts to own shards before its application is ready, because it is needed for {}",
                     network.ownName(),

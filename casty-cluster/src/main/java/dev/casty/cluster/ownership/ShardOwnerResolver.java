@@ -84,7 +84,8 @@ final class ShardOwnerResolver {
                     ? self
                     : owned.policy().nextOwner(shard, assignment, !leaving && !owned.isStopped());
             if (candidate == 0) {
-                fail(shard, "no other node is alive");
+                boolean isMain = !owned.context().hold().isPermanent();
+                fail(shard, isMain ? "no other node is alive" : "no node with the role main is alive");
             } else if (candidate != self) {
                 lookups.complete(shard, new ShardOwner.Remote(candidate));
             } else if (admission.awaitsSurvey(owned.roster())) {

@@ -129,7 +129,7 @@ public final class ReplicatedStorage implements ShardStorage {
         eventual = new EventualReplication(
                 storageId,
                 context.routing(),
-                context.view(),
+                context.roles(),
                 storages,
                 versions,
                 services.actors(),

@@ -1,5 +1,6 @@
 package dev.casty.cluster.sharding;
 
+import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.OwnershipSettings;
@@ -40,5 +41,9 @@ public record ShardContext(
 
     public PeerLinks links() {
         return routing.links();
+    }
+
+    public MemberRoles roles() {
+        return new MemberRoles(self(), view, links().negotiation());
     }
 }

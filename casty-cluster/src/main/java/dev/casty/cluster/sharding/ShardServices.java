@@ -81,7 +81,7 @@ public final class ShardServices implements ResidentActors {
         var loop = context.loop();
         var local = routing.local();
         var limits = routing.limits();
-        storages = new PeerStorages(self, context.view());
+        storages = new PeerStorages(self, context.view(), context.roles()::mayBeMain);
         var wakeUps = new PendingWakeUps(this::strategyOf, storages::isActive, local::isWakeUpPostponed, loop);
         waker = new ShardWaker(local, polled, storage::actorKeyOf, wakeUps, loop);
         this.actorJournal = actorJournal.apply(this);
@@ -115,16 +115,22 @@ public final class ShardServices implements ResidentActors {
         return owners;
     }
 
-    /** Acquires the lease, and starts to take shards and to run singletons. */
+    /** Acquires the lease, and starts to take shards and to run singletons. Without the role {@code main}, it only finds owners. */
     public void startOwning(OwnershipService owners) {
+        if (context.hold().isPermanent()) {
+            owners.startWithoutOwning();
+            return;
+        }
         owners.start();
         singletons.start(context.settings().leaseNanos());
     }
 
     /** Reports this node as starting until the check finds that it takes part in ownership. */
     public void startReadinessCheck(StartupReadiness check) {
-        readiness = check;
-        check.start();
+        if (!context.hold().isPermanent()) {
+            readiness = check;
+            check.start();
+        }
     }
 
     /** Returns whether this node has just started and is about to take part in shard ownership. Thread-safe. */

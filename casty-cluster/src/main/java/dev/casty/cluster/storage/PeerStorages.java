@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +23,15 @@ public final class PeerStorages {
 
     private final Peer self;
     private final MembershipView view;
+    private final Predicate<Peer> mayBeMain;
     private final Map<Long, Peer> peers = new HashMap<>();
     /** Read by any thread. */
     private final Map<Peer, StorageAnnouncement> announcements = new ConcurrentHashMap<>();
     /** Oldest first. */
     private final LinkedHashMap<Long, NodeAddress> formerAddresses = new LinkedHashMap<>();
 
-    public PeerStorages(Peer self, MembershipView view) {
+    public PeerStorages(Peer self, MembershipView view, Predicate<Peer> mayBeMain) {
+        this.mayBeMain = mayBeMain;
         this.self = self;
         this.view = view;
     }
@@ -59,11 +62,11 @@ public final class PeerStorages {
         return peer != null && (peer.equals(self) || view.isLive(peer)) ? peer : null;
     }
 
-    /** Returns whether a peer can own shards, hold replicas and vote: it is alive and its journal is not stale. */
+    /** Returns whether a peer can own shards, hold replicas and vote: it is alive, has the role {@code main}, and its journal is not stale. */
     public boolean isActive(long storageId) {
         var peer = livePeer(storageId);
         var announcement = peer == null ? null : announcements.get(peer);
-        return announcement != null && !announcement.isStale();
+        return announcement != null && !announcement.isStale() && mayBeMain.test(peer);
     }
 
     /** Returns whether a journal appears to be lost: it is inactive, and a node with a journal is at its address. */
@@ -98,6 +101,7 @@ public final class PeerStorages {
     /** Returns the storage IDs of the peers that remain in the cluster: active and on the roster, or only stalled. */
     public Set<Long> remainingIds(LongPredicate onRoster) {
         return peers.entrySet().stream()
+                .filter(each -> mayBeMain.test(each.getValue()))
                 .filter(each ->
                         (isActive(each.getKey()) && onRoster.test(each.getKey())) || view.isStalled(each.getValue()))
                 .map(Map.Entry::getKey)

@@ -184,6 +184,11 @@ public final class MembershipView implements SwimEffects {
         return stalled.contains(peer);
     }
 
+    /** Returns the peers that are {@linkplain #isStalled stalled}. */
+    public List<Peer> stalledPeers() {
+        return stalled.all();
+    }
+
     /** Returns whether there is no other member, and no {@linkplain #isStalled stalled} peer either. */
     public boolean isAlone() {
         return members.size() == 1 && stalled.isEmpty();

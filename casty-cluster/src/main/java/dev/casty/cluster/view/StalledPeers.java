@@ -65,4 +65,8 @@ final class StalledPeers {
     boolean isEmpty() {
         return deadlines.keySet().stream().noneMatch(this::contains);
     }
+
+    List<Peer> all() {
+        return deadlines.keySet().stream().filter(this::contains).toList();
+    }
 }

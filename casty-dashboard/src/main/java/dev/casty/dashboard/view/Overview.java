@@ -11,6 +11,8 @@ import dev.casty.dashboard.web.StatusException;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.inspect.SystemReport.ClassReport;
+import dev.casty.pool.PoolStatus;
+import dev.casty.schedule.ScheduleStatus;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,6 +61,13 @@ final class Overview implements AutoCloseable {
                 "journal", journal.map(Overview::journal).orElse(null),
                 "findings", findings.worstFirst(),
                 "classes", array(system.classes(), Overview::actorClass),
+                "schedules", array(inspector.schedules(), Overview::schedule),
+                "pools", array(inspector.pools(), Overview::pool),
+                "roles",
+                        inspector
+                                .roles()
+                                .map(each -> each.stream().sorted().toList())
+                                .orElse(null),
                 "failures", failures.byClass(),
                 "replicated", cluster.map(ClusterJson::replicated).orElse(null),
                 "events", events.counts(),
@@ -80,6 +89,19 @@ final class Overview implements AutoCloseable {
                 "actors", report.actors(),
                 "waiting", report.waiting(),
                 "troubled", report.troubled());
+    }
+
+    private static Object schedule(ScheduleStatus schedule) {
+        return object(
+                "name", schedule.name(),
+                "cron", schedule.cron().toString(),
+                "last", schedule.last().orElse(null),
+                "next", schedule.next().orElse(null),
+                "running", schedule.running());
+    }
+
+    private static Object pool(PoolStatus pool) {
+        return object("name", pool.name(), "size", pool.size(), "busy", pool.busy(), "queued", pool.queued());
     }
 
     private static Object journal(JournalSummary journal) {

@@ -11,6 +11,11 @@ import { sagaButtons, sagaCard } from "./sagas.js";
 import { eventsCard, historyCard, requestsCard, stateCard } from "./stored.js";
 import { duration, number } from "./text.js";
 
+/** A subscription is listed as a timer that is due later than any other can be. */
+const NEVER_MILLIS = 9e12;
+
+const dueText = ({ due, interval }) => (due > NEVER_MILLIS ? "" : ` in ${duration(due)}${interval ? `, every ${duration(interval)}` : ""}`);
+
 const SHOWN_EFFECTS = 10;
 
 /** Highlights application frames among those of the JDK and of generated code. */
@@ -32,7 +37,7 @@ function now(data, node) {
         ["Mailbox", `${number(data.waiting)} waiting${data.capacity ? ` of ${number(data.capacity)}` : ""}`],
         ["Stashed", data.stashed ? number(data.stashed) : null],
         ["Behavior", data.behaviors.length ? h("span", { class: "mono" }, data.behaviors.join(" → ")) : null],
-        ["Timers", data.timers.length ? data.timers.map((each) => h("div", null, h("span", { class: "mono" }, each.message), ` in ${duration(each.due)}${each.interval ? `, every ${duration(each.interval)}` : ""}`)) : null],
+        ["Timers", data.timers.length ? data.timers.map((each) => h("div", null, h("span", { class: "mono" }, each.message), dueText(each))) : null],
         ["Children", data.children ? h("a", { class: "chip accent", href: link("actors", { parent: data.path, node }) }, "show") : null],
         ["Failure", data.failure ? h("span", null, data.failure.cause, data.failure.message ? ` while handling ${data.failure.message}` : "") : null],
       ]),

@@ -6,6 +6,7 @@ import { h } from "./preact.js";
 import { problems } from "./problems.js";
 import { url } from "./requests.js";
 import { bytes, count, duration, number } from "./text.js";
+import { poolCard, scheduleCard } from "./work.js";
 
 const RANGES = { 5: "5 min", 15: "15 min", 60: "1 h" };
 
@@ -108,6 +109,8 @@ export const overview = {
       ),
       charts(all, events, withRange(route), now),
       card("Classes", classes.length ? classTable(classes) : none("No actors are in memory.")),
+      scheduleCard(all, now),
+      poolCard(all),
       journalCard(all, background.nodes.data?.nodes ?? []),
     );
   },

@@ -34,6 +34,7 @@ public final class SchemaRules {
         var types = new TypeComparison(evolution);
         new StateRule(evolution, types).check().forEach(incompatibilities::add);
         new RouteRule(evolution).check().forEach(incompatibilities::add);
+        new ScheduleNameRule(evolution).check().forEach(incompatibilities::add);
         new ResultHandlerRule(evolution, types).check().forEach(incompatibilities::add);
         // An actor without facts has no messages or arguments that leave the process.
         if (evolution.current().hasSubject(evolution.subject())) {

@@ -32,6 +32,12 @@ final class ActorIndexWriter {
                 || (actor.emits() instanceof EventModel.Emits emits && emits.isLogged())) {
             files.add(listing(actor, "requiring", table));
         }
+        if (!actor.schedules().isEmpty()) {
+            files.add(listing(actor, "scheduled", table));
+        }
+        if (actor.hosting().pool() != null) {
+            files.add(listing(actor, "pools", table));
+        }
         return files;
     }
 

@@ -26,7 +26,8 @@ final class ContextWriter {
             ContextWriter::addBehaviors,
             OperationMethodsWriter::addToContext,
             CallWriter::addCalls,
-            EventWriter::addToContext);
+            EventWriter::addToContext,
+            HostingWriter::addToContext);
 
     private ContextWriter() {}
 

@@ -44,6 +44,8 @@ final class DispatchWriter {
             DispatchWriter::addSupervision,
             RetryWriter::emit,
             LimitWriter::emit,
+            HostingWriter::addToDispatch,
+            PoolWriter::addDescriptor,
             DispatchWriter::addState,
             KeyWriter::addDescriptor,
             ViewWriter::addDescriptor,

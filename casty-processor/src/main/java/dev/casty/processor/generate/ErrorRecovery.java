@@ -65,6 +65,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
                 actor.calls(),
                 isReadable(actor.supervision()) ? actor.supervision() : new Unspecified(),
                 actor.key(),
+                actor.hosting(),
                 emits(),
                 // User code never refers to the generated state and codec classes, so they can be omitted.
                 isValid ? actor.views() : List.of(),

@@ -46,6 +46,9 @@ public final class Generator {
         if (actor.dispatch().isFree() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE) {
             var defaults = new KotlinDefaults(actor.dispatchClass());
             files.add(DispatchWriter.write(compilable, defaults, shared));
+            Optional.ofNullable(actor.hosting().pool())
+                    .filter(each -> each.type().isFree())
+                    .ifPresent(each -> files.add(PoolWriter.write(compilable, each)));
             files.addAll(shared.takeFiles());
             defaults.file(actor.declaration()).ifPresent(files::add);
         }

@@ -56,6 +56,13 @@ final class RefWriter {
         return file.build(type);
     }
 
+    /** Returns the methods that the ref declares. */
+    static List<MethodSpec> methodsOf(ActorModel actor) {
+        var type = TypeSpec.classBuilder(actor.refClass());
+        MemberEmitter.emitAll(RULES, actor, type);
+        return type.build().methodSpecs();
+    }
+
     /** Returns the sealed type, if it is the only member of the protocol. */
     private static Optional<SealedSupertype> soleSealedType(ActorModel actor) {
         var members = actor.protocol().members();

@@ -8,13 +8,17 @@ import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.hosting.HostingModel;
+import dev.casty.processor.model.hosting.ScheduleModel;
 import dev.casty.processor.model.operation.OperationSet;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeTable;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -59,6 +63,7 @@ public record ActorModel(
         CallModel calls,
         SupervisionModel supervision,
         KeyModel key,
+        HostingModel hosting,
         EventModel emits,
         List<ViewModel> views,
         List<SagaModel.Step> steps,
@@ -130,6 +135,19 @@ public record ActorModel(
     /** Returns the handlers of all behaviors. */
     public Stream<Handler> allHandlers() {
         return allBehaviors().flatMap(each -> each.handlers().stream());
+    }
+
+    /** Returns the schedules of all handlers. */
+    public List<ScheduleModel> schedules() {
+        return allHandlers().flatMap(each -> Stream.ofNullable(each.schedule())).toList();
+    }
+
+    /** Returns the message class that a handler takes, or empty if it takes a supertype of several. */
+    public Optional<Message> messageOf(Handler handler) {
+        return protocol.messages().stream()
+                .filter(each ->
+                        handler.hasValidMessage() && each.name().equals(TypeNames.erased(handler.messageType())))
+                .findFirst();
     }
 
     /** Returns the handler selections of all behaviors. */

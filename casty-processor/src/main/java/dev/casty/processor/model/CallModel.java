@@ -62,7 +62,8 @@ public record CallModel(
             ClassName ref,
             List<Message> messages,
             SerializabilityCheck serializability,
-            boolean expectsStoredMessages) {}
+            boolean expectsStoredMessages,
+            boolean isPool) {}
 
     /**
      * The values of {@code @RequestRetention}.

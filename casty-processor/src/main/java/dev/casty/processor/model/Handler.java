@@ -5,6 +5,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.hosting.ScheduleModel;
 import dev.casty.processor.model.operation.Operation;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +29,8 @@ public record Handler(
         Reply reply,
         List<ClassName> acceptedMessages,
         @Nullable RetryModel retry,
-        @Nullable LimitModel limit) {
+        @Nullable LimitModel limit,
+        @Nullable ScheduleModel schedule) {
     public boolean isOperation() {
         return operation != null;
     }

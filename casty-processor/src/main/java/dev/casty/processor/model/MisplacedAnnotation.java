@@ -44,6 +44,9 @@ public sealed interface MisplacedAnnotation {
     /** A {@code @Retry} annotation on a method that neither has {@code @On} nor overrides a handler. */
     record MisplacedRetry(String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
 
+    /** A {@code @Schedule} annotation on such a method. */
+    record MisplacedSchedule(String method, Declaration holder, Origin origin) implements MisplacedAnnotation {}
+
     /** A behavior that is not nested in an actor. */
     record BehaviorOutsideActor(Declaration holder, Origin origin) implements MisplacedAnnotation {}
 

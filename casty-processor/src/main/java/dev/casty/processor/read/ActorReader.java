@@ -155,6 +155,7 @@ public final class ActorReader {
                 calls,
                 supervision,
                 KeyReader.read(compilation, types, actor),
+                new HostingReader(compilation, types, actor).read(protocol),
                 withPeers ? events.read(followers) : new EventModel.Silent(),
                 views,
                 Sagas.behind(actor)

@@ -8,6 +8,7 @@ import dev.casty.processor.model.MisplacedAnnotation.BehaviorOutsideActor;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedSchedule;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
 import dev.casty.processor.model.MisplacedAnnotation.Place;
 import dev.casty.processor.model.MisplacedAnnotation.UncalledMethod;
@@ -19,6 +20,7 @@ import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.NestedBehaviors;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.ScheduleReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +66,9 @@ public final class MisplacedAnnotationReader {
             KeyReader.KEYED,
             EventReader.EMITS,
             EventReader.EVENT_LOG,
-            FollowerReader.IGNORES);
+            FollowerReader.IGNORES,
+            HostingReader.POOL,
+            HostingReader.SUBSCRIBES);
 
     private MisplacedAnnotationReader() {}
 
@@ -84,6 +88,7 @@ public final class MisplacedAnnotationReader {
                         ElementFilter.typesIn(roots).stream().flatMap(MisplacedAnnotationReader::misplacedIn),
                         annotated.apply(KnownTypes.PROVIDED).flatMap(MisplacedAnnotationReader::provided),
                         annotated.apply(KnownTypes.RETRY).flatMap(each -> retry(elements, each)),
+                        annotated.apply(ScheduleReader.SCHEDULE).flatMap(each -> schedule(elements, each)),
                         annotated.apply(MigrationReader.MIGRATE).flatMap(MigrationReader::misplaced),
                         annotated.apply(MigrationReader.REVERT).flatMap(MigrationReader::misplaced),
                         annotated.apply(KnownTypes.STATE_VERSION).flatMap(MigrationReader::misplacedVersion),
@@ -103,6 +108,13 @@ public final class MisplacedAnnotationReader {
         return Annotations.find(method, KnownTypes.RETRY).stream()
                 .map(each -> new MisplacedRetry(
                         method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method, each)));
+    }
+
+    private static Stream<MisplacedAnnotation> schedule(Elements elements, Element method) {
+        return method.getEnclosingElement() instanceof TypeElement holder && !mayBeHandler(elements, holder, method)
+                ? Stream.of(new MisplacedSchedule(
+                        method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method)))
+                : Stream.empty();
     }
 
     /** An unresolved annotation may be a misspelled {@code @On}, and an unresolved supertype may have a handler. */
@@ -141,13 +153,20 @@ public final class MisplacedAnnotationReader {
                 codecTargets(type).flatMap(MisplacedAnnotationReader::codecs),
                 ElementFilter.typesIn(type.getEnclosedElements()).stream()
                         .flatMap(MisplacedAnnotationReader::misplacedIn));
-        if (Annotations.anyUnknown(type) || ProjectionReader.isProjection(type) || Sagas.isSaga(type)) {
+        if (Annotations.anyUnknown(type)) {
             return nested;
+        } else if (ProjectionReader.isProjection(type) || Sagas.isSaga(type)) {
+            return Stream.concat(annotations(type, List.of(HostingReader.POOL, HostingReader.SUBSCRIBES)), nested);
         }
         return Annotations.has(type, KnownTypes.ACTOR)
                 ? Stream.of(unsaved(type), queries(type, Stream.of(type)), nested)
                         .flatMap(each -> each)
-                : Stream.of(annotations(type), methods(type), queries(type, Stream.empty()), behavior(type), nested)
+                : Stream.of(
+                                annotations(type, REQUIRE_ACTOR),
+                                methods(type),
+                                queries(type, Stream.empty()),
+                                behavior(type),
+                                nested)
                         .flatMap(each -> each);
     }
 
@@ -194,8 +213,8 @@ public final class MisplacedAnnotationReader {
                         .map(each -> new NotACodec(each.getValue().toString(), Origin.of(user, annotation, each))));
     }
 
-    private static Stream<MisplacedAnnotation> annotations(TypeElement type) {
-        return REQUIRE_ACTOR.stream()
+    private static Stream<MisplacedAnnotation> annotations(TypeElement type, List<ClassName> forActors) {
+        return forActors.stream()
                 .flatMap(name -> Annotations.find(type, name).stream()
                         .map(each -> new AnnotationWithoutActor(
                                 name.simpleName(), Declarations.read(type), Origin.of(type, each))));

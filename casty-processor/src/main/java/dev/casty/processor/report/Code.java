@@ -125,7 +125,7 @@ public enum Code {
     INVALID_EVENT("0742", "A type is not a valid event"),
     KEEP_OUT_OF_RANGE("0743", "The number of events to keep is out of range"),
     INVALID_FOLLOWER("0744", "A class cannot be a follower"),
-    UNHANDLED_EVENT("0745", "A follower has no handler for an event"),
+    UNHANDLED_EVENT("0745", "A follower or subscriber has no handler for an event"),
     MISSING_FOLLOWER_KEY("0746", "An event cannot supply a follower's key"),
     UNUSED_KEY_COMPONENT("0747", "A follower's key doesn't come from the component with its name"),
     CHANGED_ROUTE("0748", "The source of a follower's key has changed"),
@@ -147,7 +147,12 @@ public enum Code {
     HALF_DONE_SAGA("0775", "A saga could end half done"),
     INCONSISTENT_SAGA("0776", "A change could make running sagas skip or repeat work"),
     MISSING_UNDO("0777", "A step has no undo method and is not a point of no return"),
-    INVALID_LIMIT("0781", "A @Limit is invalid");
+    INVALID_LIMIT("0781", "A @Limit is invalid"),
+    INVALID_SCHEDULE("0782", "A handler cannot have a schedule"),
+    INVALID_CRON("0783", "A cron expression or its zone is invalid"),
+    INVALID_POOL("0784", "A class cannot be a pool"),
+    INVALID_SUBSCRIPTION("0785", "An actor cannot subscribe to a class"),
+    INVALID_ROLE("0786", "A class cannot have a role");
 
     private final String number;
     private final String title;

@@ -119,6 +119,7 @@ public final class ActorFacts {
                     .events()
                     .forEach(each -> facts.add(facts.subject, Verb.EMITS, each.stableName(), facts.text(each.name())));
         }
+        actor.schedules().forEach(each -> facts.add(facts.subject, Verb.SCHEDULES, each.name(), "cron"));
         if (withProtocol || actor.durability() instanceof Durable) {
             facts.addMessages();
             actor.constructors().forEach(facts::addConstructor);

@@ -81,7 +81,7 @@ public record Fact(String subject, Verb verb, String name, String type) implemen
     /** Returns the types in this line, including type arguments. An archived line mentions none. */
     public Stream<SchemaType> mentionedTypes() {
         var types = switch (verb) {
-            case HAD, VERSION, RUNS, CALLS, ROUTES, WAIVES -> Stream.<String>empty();
+            case HAD, VERSION, RUNS, CALLS, ROUTES, SCHEDULES, WAIVES -> Stream.<String>empty();
             case NEEDS ->
                 Stream.of(type.replaceAll("^\\(|\\)$", "").split(", ")).map(each -> each.replaceFirst(".*: ", ""));
             default -> Stream.of(type);

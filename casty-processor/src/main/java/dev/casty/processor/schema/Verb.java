@@ -37,6 +37,8 @@ public enum Verb {
     EMITS,
     /** An emitter delivers an event to a follower. The type is a {@link SchemaRoute}. */
     ROUTES,
+    /** An actor has a schedule, under whose name its progress is stored. The type is always {@code cron}. */
+    SCHEDULES,
     /** An actor has a constructor. */
     NEEDS,
     /** A record has a component, or a behavior has a field. */

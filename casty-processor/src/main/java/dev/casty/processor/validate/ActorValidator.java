@@ -32,6 +32,10 @@ import dev.casty.processor.validate.handler.ProtocolMemberRule;
 import dev.casty.processor.validate.handler.ReplyTypeRule;
 import dev.casty.processor.validate.handler.RetryConflictRule;
 import dev.casty.processor.validate.handler.RetryValueRule;
+import dev.casty.processor.validate.hosting.PoolRule;
+import dev.casty.processor.validate.hosting.RoleRule;
+import dev.casty.processor.validate.hosting.ScheduleRule;
+import dev.casty.processor.validate.hosting.SubscriptionRule;
 import dev.casty.processor.validate.operation.ArgumentRule;
 import dev.casty.processor.validate.operation.InheritedOperationsRule;
 import dev.casty.processor.validate.operation.OperationNameRule;
@@ -99,6 +103,10 @@ public final class ActorValidator {
             new ViewRule(),
             new EmitsRule(),
             new FollowerRule(),
+            new ScheduleRule(),
+            new PoolRule(),
+            new SubscriptionRule(),
+            new RoleRule(),
             new StableNameRule(),
             new DurableBehaviorRule());
 

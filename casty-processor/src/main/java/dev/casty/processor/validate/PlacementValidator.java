@@ -8,6 +8,7 @@ import dev.casty.processor.model.MisplacedAnnotation.MisplacedMigration;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedProvided;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedQueryable;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedRetry;
+import dev.casty.processor.model.MisplacedAnnotation.MisplacedSchedule;
 import dev.casty.processor.model.MisplacedAnnotation.MisplacedVersion;
 import dev.casty.processor.model.MisplacedAnnotation.NotACodec;
 import dev.casty.processor.model.MisplacedAnnotation.Place;
@@ -45,6 +46,7 @@ public final class PlacementValidator {
             case NotACodec none -> codec(none);
             case MisplacedProvided misplaced -> provision(misplaced);
             case MisplacedRetry misplaced -> retry(misplaced);
+            case MisplacedSchedule misplaced -> schedule(misplaced);
             case MisplacedMigration misplaced -> MigrationMethodRule.misplaced(misplaced);
             case MisplacedVersion misplaced -> MigrationMethodRule.misplacedVersion(misplaced.holder());
             case Unstored misplaced -> unstored(misplaced);
@@ -104,6 +106,13 @@ public final class PlacementValidator {
         return error(misplaced, "@Retry has no effect on " + method + ", which is not a handler")
                 .because("only handlers are retried, not hooks or the methods that a handler calls")
                 .help("move @Retry to a method with @On, or remove it");
+    }
+
+    private static Violation schedule(MisplacedSchedule misplaced) {
+        var method = misplaced.holder().name().simpleName() + "." + misplaced.method();
+        return error(misplaced, "@Schedule has no effect on " + method + ", which is not a handler")
+                .because("a schedule sends a message to a @Keyed actor")
+                .help("annotate the method with @On too, in an actor's class");
     }
 
     private static Violation unstored(Unstored misplaced) {

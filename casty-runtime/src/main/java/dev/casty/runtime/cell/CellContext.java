@@ -279,7 +279,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         }
     }
 
-    // ---- timers
+    // ---- timers and subscriptions
 
     @Override
     default Cancellable schedule(Duration delay, Object message) {
@@ -301,13 +301,21 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         var cell = cell();
         cell.checkAlive("schedule or tick");
         Objects.requireNonNull(message, "message");
-        var cold = cell.cold();
-        if (cold.timers == null) {
-            cold.timers = new Timers();
-        }
         UnfinishedWork.started(cell, LossLog.Source.TIMER, message);
-        var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
-        if (cold.durability == null) {
+        boolean isOfStartHook = cell.is(CellState.STARTING);
+        return handleOf(cell.cold().ensureTimers().start(cell, message, delayNanos, intervalNanos, isOfStartHook));
+    }
+
+    @Override
+    default Cancellable subscribe(ActorRef emitter, EventPosition after, List<Class<?>> ignored) {
+        cell().checkAlive("subscribe");
+        return handleOf(new CellSubscriber(cell()).subscribe(GeneratedRef.of(emitter), after, ignored));
+    }
+
+    /** A rollback cancels a new timer, and a turn cancels one only when it commits. */
+    private Cancellable handleOf(Timer timer) {
+        var cell = cell();
+        if (cell.durability() == null) {
             return timer;
         }
         cell.onRollback(targetOf(timer), timer::cancel);

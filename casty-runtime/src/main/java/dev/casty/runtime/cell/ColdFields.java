@@ -102,6 +102,13 @@ final class ColdFields {
     /** Whether a keyed actor has stopped with a rejected write, so that its next activation must back off. */
     boolean isStartDelayed;
 
+    Timers ensureTimers() {
+        if (timers == null) {
+            timers = new Timers();
+        }
+        return timers;
+    }
+
     /** Returns a copy with only the fields that survive passivation. */
     ColdFields retainedWhilePassivated() {
         var retained = new ColdFields();

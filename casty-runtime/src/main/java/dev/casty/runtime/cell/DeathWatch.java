@@ -84,6 +84,11 @@ final class DeathWatch {
                         .toList();
     }
 
+    static boolean isWatching(Cell cell) {
+        var watch = ifAny(cell);
+        return watch != null && !watch.watched.isEmpty();
+    }
+
     private static boolean isChild(Cell cell, Watchable other) {
         return other instanceof Cell child && child.parent() == cell;
     }

@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.subscription.EventInput;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
@@ -84,6 +85,7 @@ final class Dormancy {
                 reactivationOf(cell).cancelPostponedStart();
                 HandlerInvoker.answer(cell, ask);
             }
+            case EventInput event -> {} // its subscription has ended with the previous instance
             case Object any when reactivationOf(cell).isPostponed() -> reviveFor(cell, element);
             case DeliveredMessage delivered -> {
                 if (durable == null || durable.input().needsInstance(delivered)) {

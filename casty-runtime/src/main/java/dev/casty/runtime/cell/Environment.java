@@ -9,6 +9,8 @@ import dev.casty.runtime.actor.ask.Permits;
 import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.runtime.actor.subscription.EventCursor;
+import dev.casty.runtime.actor.subscription.StuckEvents;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.cell.budget.MemoryBudget;
@@ -22,7 +24,9 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
+import dev.casty.stream.EventPosition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +59,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     }
 
     ReceiverLocator receivers();
+
+    /** Opens a position in an actor's events. {@code wake} is called on any thread, and must only schedule a task. */
+    EventCursor eventCursor(GeneratedRef emitter, EventPosition after, Runnable wake);
+
+    StuckEvents stuckEvents();
 
     /** Returns the event log, or null if the journal has none. */
     @Nullable

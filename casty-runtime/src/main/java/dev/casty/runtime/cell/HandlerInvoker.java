@@ -10,11 +10,13 @@ import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.TransientReceiver;
 import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.durability.DurableInput;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.origin.OriginMark;
+import dev.casty.runtime.actor.subscription.EventInput;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
@@ -186,7 +188,10 @@ final class HandlerInvoker {
     static void stashCurrent(Cell cell) {
         var message = cell.currentMessage("stash");
         cell.requireNoTransaction("stash its message");
-        if (cell.isMarked(Marks.STASHED)) {
+        if (cell.type().pool() != null) {
+            throw new IllegalStateException(cell.type().name() + " must not stash " + Descriptions.name(message)
+                    + ", because it is a @Pool, and the message that would unstash it may go to another worker");
+        } else if (cell.isMarked(Marks.STASHED)) {
             throw new IllegalStateException(cell.path() + " has already stashed " + Descriptions.name(message));
         }
         if (cell.isReversible()) {
@@ -325,6 +330,10 @@ final class HandlerInvoker {
     /** Handles any other envelope. Canceled ones are skipped. */
     static void handleInternal(Cell cell, Envelope envelope) {
         switch (envelope) {
+            case EventInput event -> {
+                handleInput(cell, event);
+                event.afterAttempt();
+            }
             case Input input -> handleInput(cell, input);
             case StateMergeRequest versions -> Lifecycle.mergeState(cell, versions);
             case Barrier barrier -> barrier.reach();

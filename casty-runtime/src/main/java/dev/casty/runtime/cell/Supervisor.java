@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.event.RepeatedFailure;
 import dev.casty.runtime.actor.host.SequenceConflictException;
 import dev.casty.runtime.actor.host.StateLostException;
+import dev.casty.runtime.actor.subscription.EventAttempts;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.supervision.EffectRestarts;
@@ -43,6 +44,9 @@ final class Supervisor {
     private @Nullable Restart restart;
     /** Null until an effect has restarted an actor whose later attempts can be rolled back in place. */
     private @Nullable EffectRestarts effectRestarts;
+    /** Null until the actor subscribes to events. */
+    private @Nullable EventAttempts eventAttempts;
+
     /** The failure that the actor has not recovered from. Also read by threads that ask the stopped actor. */
     private volatile @Nullable ActorFailure lastFailure;
 
@@ -284,6 +288,13 @@ final class Supervisor {
     }
 
     // ---- failing effects
+
+    EventAttempts eventAttempts() {
+        if (eventAttempts == null) {
+            eventAttempts = new EventAttempts();
+        }
+        return eventAttempts;
+    }
 
     /** A parent's hook decides about every failure, and derived fields need a new instance. */
     private void noteFailingEffect(ActorFailure failure) {

@@ -3,7 +3,9 @@ package dev.casty.runtime.cell;
 import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.event.LossLog.Source;
 import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.supervision.CellState;
+import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.actor.work.Departure;
 import dev.casty.runtime.actor.work.Work;
@@ -211,14 +213,18 @@ final class UnfinishedWork {
                         && cell.durability() != null
                         && cell.type().hasStartHook();
                 if (!isLeftToHook) {
-                    timers.forEach(each ->
-                            log.dropped(Source.TIMER, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                    for (var each : timers) {
+                        var source = each instanceof Timer.Anchor ? Source.SUBSCRIPTION : Source.TIMER;
+                        var message = each instanceof Timer.Anchor anchor ? anchor.emitter() : each;
+                        log.dropped(source, cell.actorClass(), cell.path(), message, cause, startsAgain);
+                    }
                     watches.forEach(each ->
                             log.dropped(Source.WATCH, cell.actorClass(), cell.path(), each, cause, startsAgain));
                 }
-                if (startAgain != null) {
-                    startAgain.run();
-                }
+            }
+            // The watch of a child ends with that child, so it isn't reported, but the start hook restores both.
+            if (startAgain != null && (!timers.isEmpty() || DeathWatch.isWatching(cell))) {
+                startAgain.run();
             }
         }
         Children.list(cell)

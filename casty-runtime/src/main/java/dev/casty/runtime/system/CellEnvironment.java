@@ -13,6 +13,8 @@ import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.subscription.EventCursor;
+import dev.casty.runtime.actor.subscription.StuckEvents;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
@@ -24,6 +26,7 @@ import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.cell.budget.HeapShare;
 import dev.casty.runtime.cell.budget.MemoryBudget;
+import dev.casty.runtime.cell.pool.Pools;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Dispatcher;
@@ -36,6 +39,8 @@ import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.fields.StateAudits;
 import dev.casty.runtime.durable.layout.StoredPaths;
+import dev.casty.runtime.durable.schedule.DeclaredSchedules;
+import dev.casty.runtime.durable.schedule.Schedules;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.durable.transaction.Holds;
 import dev.casty.runtime.durable.transaction.Transactions;
@@ -51,7 +56,9 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -98,6 +105,10 @@ final class CellEnvironment implements Environment {
     private final SystemQueries queries;
     private final SystemProjections projections;
     private final Limits limits;
+    private final Schedules schedules;
+    private final Pools pools;
+    private final StuckEvents stuckEvents;
+    private final Provisions provisions;
     private final MemoryBudget memoryBudget;
     private final Transactions transactions;
     private final @Nullable WakeUpPoller wakeUpPoller;
@@ -127,7 +138,9 @@ final class CellEnvironment implements Environment {
         completeJournal = host == null || journal instanceof StoredPaths ? journal : null;
         dispatcher = platform.dispatcher();
         events = new EventBus(config.name(), platform.clock(), platform.scheduler(), platform.callbacks(), listeners);
-        shutdown = new SystemShutdown(config, platform, actors, listeners, journal, host == null);
+        pools = new Pools(this, spec -> spawner().spawn(spec));
+        stuckEvents = new StuckEvents(platform.clock(), events);
+        shutdown = new SystemShutdown(config, platform, actors, pools, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
         stateAudits = new StateAudits(events.hazards(), platform.isProduction());
         spawner = new TopLevelSpawner(this, actors, shutdown);
@@ -135,6 +148,13 @@ final class CellEnvironment implements Environment {
                 platform.clock(),
                 !config.holdsBackgroundWork(),
                 () -> platform.callbacks().execute(this::clockWasSetBack));
+        schedules = new Schedules(
+                new DeclaredSchedules(TypeIndex.withSchedules(), config.schedules()),
+                platform,
+                events,
+                gate,
+                this::system);
+        provisions = schedules.addTo(config.provisions());
         streams = new EventStreams(
                 platform,
                 events,
@@ -155,7 +175,8 @@ final class CellEnvironment implements Environment {
                 config.provisions(),
                 this::surroundings,
                 name -> operations().rewrite(name));
-        projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
+        projections = new SystemProjections(
+                logStore(), platform, effects, queries.decoding(), this::types, hasRole(ActorType.MAIN_ROLE));
         limits = new Limits(platform, events, this::system, host == null);
         operations = new SystemOperations(
                 config.name(),
@@ -218,6 +239,24 @@ final class CellEnvironment implements Environment {
     @Override
     public ReceiverLocator receivers() {
         return new LocalReceivers(this);
+    }
+
+    @Override
+    public EventCursor eventCursor(GeneratedRef emitter, EventPosition after, Runnable wake) {
+        return streams.cursor(emitter, after, wake);
+    }
+
+    @Override
+    public StuckEvents stuckEvents() {
+        return stuckEvents;
+    }
+
+    Schedules schedules() {
+        return schedules;
+    }
+
+    Pools pools() {
+        return pools;
     }
 
     SystemOperations operations() {
@@ -364,7 +403,7 @@ final class CellEnvironment implements Environment {
 
     @Override
     public Provisions provisions() {
-        return config.provisions();
+        return provisions;
     }
 
     @Override
@@ -457,6 +496,11 @@ final class CellEnvironment implements Environment {
     @Override
     public ActorSystem system() {
         return host == null ? localSystem : host.system();
+    }
+
+    @Override
+    public boolean hasRole(String role) {
+        return host == null || host.hasRole(role);
     }
 
     @Override

@@ -132,6 +132,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         environment.startReadModels();
     }
 
+    @Override
+    public void checkSchedules() {
+        environment.schedules().check();
+    }
+
     // ---- sending for the host's targets
 
     @Override

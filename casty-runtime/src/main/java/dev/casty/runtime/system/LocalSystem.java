@@ -26,14 +26,20 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.inspection.CastyVersion;
 import dev.casty.runtime.durable.layout.AdaptingJournal;
+import dev.casty.runtime.durable.schedule.DeclaredSchedules;
+import dev.casty.runtime.durable.schedule.Schedules;
 import dev.casty.runtime.durable.spec.DependencyCheck;
 import dev.casty.runtime.durable.spec.StorageSupport;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.schedule.Cron;
 import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.PoolSystem;
+import dev.casty.spi.PoolType;
 import dev.casty.spi.QuerySource;
 import dev.casty.spi.Target;
 import dev.casty.stream.Emitted;
@@ -52,6 +58,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +67,7 @@ import org.jspecify.annotations.Nullable;
  * The single-process actor system that {@link ActorSystem#create} returns. This class implements the public API; the
  * services for its actors are in {@link CellEnvironment}.
  */
-public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource, HealthChecks
+public sealed class LocalSystem implements ActorSystem, KeyedSystem, PoolSystem, EventSource, HealthChecks
         permits HostedLocalSystem {
     private static final Measure STALLED = Measure.level(
             "casty.journal.stalled", "seconds", "How long the journal has been stalled, full or unreachable.");
@@ -94,7 +101,10 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         healthChecks.add(environment.projections()::health);
         healthChecks.add(environment.limits()::health);
         healthChecks.add(environment.memoryBudget()::health);
+        healthChecks.add(environment.schedules()::health);
+        healthChecks.add(environment.stuckEvents()::health);
         config.limits().forEach(this::overrideLimit);
+        config.poolSizes().forEach(this::overridePoolSize);
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 
@@ -104,6 +114,9 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         DependencyCheck.check(config.name(), config.provisions());
         if (config.journal() != null) {
             CastyVersion.log();
+        } else {
+            new DeclaredSchedules(TypeIndex.withSchedules(), config.schedules())
+                    .requireNone("the system '" + config.name() + "'");
         }
         var journal = open(config);
         if (journal != null) {
@@ -117,7 +130,14 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
                 throw e;
             }
         }
-        return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
+        var system = new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
+        try {
+            system.startSchedules(any -> true);
+        } catch (RuntimeException e) { // two schedules have one name
+            system.close();
+            throw e;
+        }
+        return system;
     }
 
     /** Starts a system on the given platform. With an adapter, it runs scoped specs as local actors. */
@@ -230,6 +250,26 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         environment.limits().override(override, environment.types().all().values());
     }
 
+    /** Replaces the size of a pool from now on. */
+    public final void overridePoolSize(String name, int size) {
+        environment.pools().override(name, size, environment.types().all().values());
+    }
+
+    /** See {@link Schedules#start}. */
+    public final List<String> startSchedules(Predicate<String> selected) {
+        return environment.schedules().start(selected);
+    }
+
+    /** Replaces the times of a schedule from now on. */
+    public final void overrideSchedule(String name, Cron cron) {
+        environment.schedules().override(name, cron);
+    }
+
+    @Override
+    public final Target poolTarget(PoolType<?> pool) {
+        return environment.pools().target(pool);
+    }
+
     /** Replaces the memory budget from now on. */
     public final void overrideMemoryBudget(long bytes) {
         environment.memoryBudget().limitTo(bytes);
@@ -279,6 +319,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         figures.addAll(ActorGauges.of(platform.dispatcher().load()));
         figures.addAll(listeners.figures());
         figures.addAll(environment.effects().figures());
+        figures.addAll(environment.pools().figures());
+        figures.addAll(environment.schedules().figures());
         if (journal != null) {
             figures.addAll(journal.figures());
             figures.addAll(environment.operations().figures());
@@ -318,6 +360,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         environment.operations().close();
         environment.projections().close();
         environment.limits().close();
+        environment.schedules().close();
         environment.memoryBudget().close();
         environment.effects().close();
         environment.eventBus().close();

@@ -13,6 +13,7 @@ import dev.casty.inspect.SystemReport;
 import dev.casty.inspect.SystemReport.ClassReport;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
+import dev.casty.pool.PoolStatus;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
@@ -23,6 +24,7 @@ import dev.casty.runtime.dispatch.Completions;
 import dev.casty.runtime.durable.effects.repair.ActorClasses;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.storage.file.FileLog;
+import dev.casty.schedule.ScheduleStatus;
 import dev.casty.spi.ActorType;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Instant;
@@ -214,5 +216,15 @@ final class SystemInspector implements Inspector {
             }
         });
         return read;
+    }
+
+    @Override
+    public List<ScheduleStatus> schedules() {
+        return environment.schedules().status();
+    }
+
+    @Override
+    public List<PoolStatus> pools() {
+        return environment.pools().status();
     }
 }

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.cell.pool.Pools;
 import dev.casty.runtime.dispatch.Task;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,6 +43,7 @@ final class SystemShutdown {
     private final long stoppingNanos;
     private final Platform platform;
     private final TopLevelActors actors;
+    private final Pools pools;
     private final SystemListeners listeners;
     private final @Nullable OpenJournal journal;
     /** Whether closing drains the mailboxes first. A cluster node does that itself, through {@link #stopActors}. */
@@ -61,6 +63,7 @@ final class SystemShutdown {
             SystemConfig config,
             Platform platform,
             TopLevelActors actors,
+            Pools pools,
             SystemListeners listeners,
             @Nullable OpenJournal journal,
             boolean drainsMailboxes) {
@@ -70,6 +73,7 @@ final class SystemShutdown {
         stoppingNanos = Math.min(timeoutNanos / 10, MAX_STOPPING_NANOS);
         this.platform = platform;
         this.actors = actors;
+        this.pools = pools;
         this.listeners = listeners;
         this.journal = journal;
         this.drainsMailboxes = drainsMailboxes;
@@ -156,6 +160,7 @@ final class SystemShutdown {
             drainMailboxes(start + drainNanos);
         }
         stopping.set(true);
+        pools.close();
         actors.removePassivated();
         actors.all().forEach(Cell::shutDown);
         boolean interrupted =
@@ -183,15 +188,16 @@ final class SystemShutdown {
     private void drainMailboxes(long deadline) {
         int empty = 0;
         for (int round = 0; round < MAX_ROUNDS && empty < EMPTY_ROUNDS; round++) {
+            boolean hadJobs = pools.haveJobs(); // which are in no mailbox while they wait
             var drain = Drain.of(exits.without(actors.all()), this::wakeClosingThread);
-            while (!drain.isDone()) {
+            while (!drain.isDone() || (hadJobs && pools.haveJobs())) {
                 long remaining = deadline - platform.clock().nanoTime();
                 if (remaining <= 0 || Thread.currentThread().isInterrupted() || exits.hasNew()) {
                     return;
                 }
                 platform.dispatcher().park(Math.min(remaining, CLOSED_CHECK_NANOS));
             }
-            empty = drain.hasFoundMessages() ? 0 : empty + 1;
+            empty = hadJobs || drain.hasFoundMessages() ? 0 : empty + 1;
         }
     }
 

@@ -8,6 +8,7 @@ import dev.casty.runtime.manual.ManualTime;
 import dev.casty.runtime.system.LocalSystem;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +26,9 @@ final class ManualSystems {
                 false,
                 SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
                 List.of(),
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Map.of(),
+                Map.of());
         var time = new ManualTime();
         return LocalSystem.start(config, new Platform(time, time, dispatcher, Runnable::run, random), null);
     }

@@ -3,6 +3,8 @@ package dev.casty.runtime.cell;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
+import dev.casty.runtime.actor.subscription.EventCursor;
+import dev.casty.runtime.actor.subscription.StuckEvents;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.limit.Limits;
@@ -12,7 +14,9 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
+import dev.casty.stream.EventPosition;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -131,5 +135,15 @@ abstract class StubEnvironment implements Environment {
     @Override
     public @Nullable Durability durabilityFor(Cell cell) {
         return null;
+    }
+
+    @Override
+    public EventCursor eventCursor(GeneratedRef emitter, EventPosition after, Runnable wake) {
+        throw new UnsupportedOperationException("this environment does not support subscriptions");
+    }
+
+    @Override
+    public StuckEvents stuckEvents() {
+        throw new UnsupportedOperationException("this environment does not support subscriptions");
     }
 }

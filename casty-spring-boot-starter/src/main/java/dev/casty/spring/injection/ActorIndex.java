@@ -23,11 +23,29 @@ public final class ActorIndex {
      * @param onFailure receives the name of each generated class that can't be loaded, and the cause
      */
     public static List<ActorType<?, ?>> types(@Nullable ClassLoader loader, BiConsumer<String, Throwable> onFailure) {
+        return listed("actors", loader, onFailure);
+    }
+
+    /** Returns the types that have schedules. As in the runtime, a stale listing is skipped. */
+    static List<ActorType<?, ?>> scheduled(@Nullable ClassLoader loader) {
+        return listed("scheduled", loader, (name, cause) -> {});
+    }
+
+    /** Returns the types that have a pool. */
+    static List<ActorType<?, ?>> pools(@Nullable ClassLoader loader) {
+        return listed("pools", loader, (name, cause) -> {}).stream()
+                .filter(each -> each.pool() != null)
+                .distinct()
+                .toList();
+    }
+
+    private static List<ActorType<?, ?>> listed(
+            String folder, @Nullable ClassLoader loader, BiConsumer<String, Throwable> onFailure) {
         var access = new ModuleAccess(MethodHandles.lookup()) {};
         var types = new ArrayList<ActorType<?, ?>>();
         try {
-            var listings =
-                    new PathMatchingResourcePatternResolver(loader).getResources("classpath*:META-INF/casty/actors/*");
+            var listings = new PathMatchingResourcePatternResolver(loader)
+                    .getResources("classpath*:META-INF/casty/" + folder + "/*");
             for (var listing : listings) {
                 var generated =
                         listing.getContentAsString(StandardCharsets.UTF_8).strip();
@@ -38,7 +56,7 @@ public final class ActorIndex {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Can't read the actor index in META-INF/casty/actors", e);
+            throw new UncheckedIOException("Can't read the actor index in META-INF/casty/" + folder, e);
         }
         return types;
     }

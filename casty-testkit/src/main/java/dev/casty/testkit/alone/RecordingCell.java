@@ -259,6 +259,11 @@ final class RecordingCell implements ActorCell {
     }
 
     @Override
+    public Cancellable subscribe(ActorRef emitter, EventPosition after, List<Class<?>> ignored) {
+        return log.addUntilCancelled(new Effect.Called("subscribe(" + emitter.path() + ", " + after + ")"));
+    }
+
+    @Override
     public EventPosition eventPosition() {
         int number = log.events().size();
         return number == 0 ? EventPosition.START : new EventPosition("%016x-%016x-".formatted(1, 1) + number);

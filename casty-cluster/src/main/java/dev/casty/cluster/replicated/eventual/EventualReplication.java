@@ -7,6 +7,7 @@ import dev.casty.cluster.hosting.ShardAccess;
 import dev.casty.cluster.hosting.ShardActivator;
 import dev.casty.cluster.hosting.ShardedActors;
 import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.eventual.VersionMessages.Sender;
@@ -20,7 +21,6 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -58,18 +58,20 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
     private final VersionDistributor distributor;
     private final VersionCollector collector;
     private final VersionMerger merger;
+    private final boolean isMain;
     private boolean rebalancing;
 
     @SuppressWarnings("this-escape") // no message arrives before the node has started
     public EventualReplication(
             long self,
             TargetContext context,
-            MembershipView view,
+            MemberRoles roles,
             PeerStorages storages,
             VersionStore store,
             ShardedActors actors,
             ShardActivator activator) {
         this.self = self;
+        isMain = roles.isMain();
         loop = context.loop();
         local = context.local();
         this.storages = storages;
@@ -77,7 +79,7 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
         this.actors = actors;
         this.activator = activator;
         messages = new VersionMessages(context.links(), context.limits(), this);
-        distributor = new VersionDistributor(context.self(), self, storages, view, messages, this::rebalance);
+        distributor = new VersionDistributor(context.self(), self, storages, roles, messages, this::rebalance);
         collector = new VersionCollector(loop);
         merger = new VersionMerger(store, actors, distributor, loop, context.local(), this::activate);
     }
@@ -97,7 +99,10 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
         } else {
             callback.accept(
                     owner == 0
-                            ? new Outcome.RetryLater("its node has not announced its storage ID yet")
+                            ? new Outcome.RetryLater(
+                                    isMain
+                                            ? "its node has not announced its storage ID yet"
+                                            : "no node with the role main is ready")
                             : new Outcome.Redirect(owner));
         }
     }
@@ -259,6 +264,9 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
 
     @Override
     public void fullState(Sender from, String key, VersionedState theirs, @Nullable VersionedState base) {
+        if (!isMain) {
+            return; // from a release without roles, which must not count on a copy here
+        }
         var replica = store.getOrCreate(key);
         replica.peerVersions.put(from.storageId(), theirs.version());
         switch (replica.current.version().relationTo(theirs.version())) {
@@ -275,6 +283,9 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
 
     @Override
     public void change(Sender from, String key, VectorVersion before, VectorVersion after, Entry entry) {
+        if (!isMain) {
+            return;
+        }
         var replica = store.getOrCreate(key);
         if (replica.current.version().equals(before) && replica.base == null) {
             replica.peerVersions.put(from.storageId(), after);

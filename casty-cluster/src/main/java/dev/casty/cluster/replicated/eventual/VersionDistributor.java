@@ -1,5 +1,6 @@
 package dev.casty.cluster.replicated.eventual;
 
+import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.eventual.VersionStore.LocalReplica;
 import dev.casty.cluster.replicated.versions.VectorVersion;
@@ -8,6 +9,7 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.journal.Entry;
+import dev.casty.spi.ActorType;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +24,7 @@ final class VersionDistributor {
     private final long storageId;
     private final PeerStorages storages;
     private final MembershipView view;
+    private final MemberRoles roles;
     private final VersionMessages messages;
     private final Runnable onPostponed;
     /** The peers that have announced that they are leaving. */
@@ -38,28 +41,33 @@ final class VersionDistributor {
             Peer self,
             long storageId,
             PeerStorages storages,
-            MembershipView view,
+            MemberRoles roles,
             VersionMessages messages,
             Runnable onPostponed) {
         this.onPostponed = onPostponed;
         this.self = self;
         this.storageId = storageId;
         this.storages = storages;
-        this.view = view;
+        this.roles = roles;
+        view = roles.view();
         this.messages = messages;
     }
 
     private List<Peer> replicasOf(Shard shard) {
-        return selfLeaving ? stayingReplicasOf(shard) : view.preferenceOf(shard.toString(), shard.replicas());
+        return selfLeaving ? stayingReplicasOf(shard) : preferenceOf(shard, shard.replicas());
+    }
+
+    private List<Peer> preferenceOf(Shard shard, int count) {
+        return roles.preferenceOf(shard.toString(), count, ActorType.MAIN_ROLE);
     }
 
     /** Returns the replicas once all leaving nodes are gone. Those still run actors, but their data doesn't count. */
     private List<Peer> stayingReplicasOf(Shard shard) {
-        var current = view.preferenceOf(shard.toString(), shard.replicas());
+        var current = preferenceOf(shard, shard.replicas());
         if (!selfLeaving && Collections.disjoint(current, leavingPeers)) {
             return current;
         }
-        return view.preferenceOf(shard.toString(), view.members().size()).stream()
+        return preferenceOf(shard, view.members().size()).stream()
                 .filter(each -> !(selfLeaving && each.equals(self)) && !leavingPeers.contains(each))
                 .limit(shard.replicas())
                 .toList();
@@ -82,10 +90,13 @@ final class VersionDistributor {
         leavingPeers.remove(peer);
     }
 
-    /** Returns the storage ID of the node that should run a shard's actors, or 0 if that node has not announced it. */
+    /** Returns the storage ID of the node that should run a shard's actors, or 0 if no such node has announced one. */
     long ownerOf(Shard shard) {
         var replicas = replicasOf(shard);
-        return replicas.isEmpty() ? storageId : storageIdOf(replicas.getFirst());
+        if (replicas.isEmpty()) {
+            return roles.isMain() ? storageId : 0;
+        }
+        return storageIdOf(replicas.getFirst());
     }
 
     boolean isOwner(Shard shard) {
@@ -163,7 +174,7 @@ final class VersionDistributor {
         var asked = new HashSet<Long>();
         for (var each : view.members()) {
             long other = storageIdOf(each);
-            if (isOther(other)) {
+            if (isOther(other) && roles.mayBeMain(each)) {
                 asked.add(other);
                 messages.request(each, key);
             }

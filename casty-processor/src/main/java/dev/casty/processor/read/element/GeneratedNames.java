@@ -33,7 +33,8 @@ public final class GeneratedNames {
         CONTEXT,
         DISPATCH,
         /** The sealed interface of the records of an actor's operations. */
-        OPERATIONS
+        OPERATIONS,
+        POOL
     }
 
     /** A class to generate for {@code owner}. */
@@ -63,6 +64,11 @@ public final class GeneratedNames {
     /** Registers the interface that is generated for an actor with operations. */
     public void addOperations(TypeElement actor) {
         add(actor, Role.OPERATIONS);
+    }
+
+    /** Registers the class that is generated for an actor with {@code @Pool}. */
+    public void addPool(TypeElement actor) {
+        add(actor, Role.POOL);
     }
 
     /** Records that the compiler sees the version of these interfaces that this compilation has generated. */
@@ -111,6 +117,7 @@ public final class GeneratedNames {
             case CONTEXT -> "Context";
             case DISPATCH -> "Dispatch";
             case OPERATIONS -> "Op";
+            case POOL -> "Pool";
         };
         var name = ClassName.get(owner);
         var prefix = Annotations.find(owner, KnownTypes.PREFIX).flatMap(each -> Annotations.text(each, "value"));

@@ -80,7 +80,8 @@ public record CallReader(
                 actor.refClass(),
                 actor.protocol().messages(),
                 actor.serializability(),
-                actor.expectsStoredMessages());
+                actor.expectsStoredMessages(),
+                actor.hosting().pool() != null);
     }
 
     private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {

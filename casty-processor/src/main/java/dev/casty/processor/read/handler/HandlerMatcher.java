@@ -161,7 +161,8 @@ public final class HandlerMatcher {
                         .map(MessageClass::name)
                         .toList(),
                 declared.retry(),
-                declared.limit());
+                declared.limit(),
+                declared.schedule());
     }
 
     private Choice choice(HandlerClass handlerClass, List<Handler> handlers, ResolvedMessage message) {

@@ -13,6 +13,7 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.hosting.ScheduleModel;
 import dev.casty.processor.model.operation.Operation;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
@@ -53,7 +54,8 @@ public record HandlerReader(
             TypeMirror replyType,
             Subject subject,
             @Nullable RetryModel retry,
-            @Nullable LimitModel limit) {
+            @Nullable LimitModel limit,
+            @Nullable ScheduleModel schedule) {
         /** Returns the message class that it introduces, which is never the record of one of the actor's operations. */
         public Optional<MessageParameter> message() {
             return subject.message();
@@ -109,7 +111,8 @@ public record HandlerReader(
                 reply.type(),
                 subject,
                 retry,
-                LimitReader.read(member, types));
+                LimitReader.read(member, types),
+                ScheduleReader.read(member, types));
     }
 
     private static Role roleOf(TypeName erased) {

@@ -4,12 +4,14 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.GeneratedName.State;
+import dev.casty.processor.model.hosting.PoolModel;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that the names of the generated classes are valid identifiers and not already in use. */
@@ -20,6 +22,7 @@ public final class GeneratedNameRule implements Rule<ActorModel> {
         if (!actor.operations().operations().isEmpty()) {
             names.add(actor.operations().type());
         }
+        Optional.ofNullable(actor.hosting().pool()).map(PoolModel::type).ifPresent(names::add);
         return check(actor.declaration(), names);
     }
 

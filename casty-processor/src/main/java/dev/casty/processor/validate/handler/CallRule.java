@@ -54,6 +54,13 @@ public final class CallRule implements Rule<ActorModel> {
                             "@OnResult must name an actor class, but names "
                                     + handler.receiverClass().simpleName())
                     .help("name the @Actor class that receives the call"));
+        } else if (receiver.isPool()) {
+            return Optional.of(Violation.of(
+                            Code.INVALID_POOL,
+                            method.origin(),
+                            receiver.declaration().label() + " is a @Pool, so it can't receive a call")
+                    .because("a call is stored with its receiver's address, and a pool exists only in one process")
+                    .help("call a non-durable @Keyed actor whose handler has a @Limit, or one that asks the pool"));
         }
         var message = handler.message();
         return message.isEmpty()

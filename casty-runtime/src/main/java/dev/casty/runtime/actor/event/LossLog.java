@@ -30,6 +30,7 @@ public final class LossLog {
     /** The source of a message that ends with the actor's activation. */
     public enum Source {
         TIMER("timer", "Timers", "If the message must arrive, use a reminder"),
+        SUBSCRIPTION("subscription", "Subscriptions", "Store the position, and subscribe from it in @OnStart"),
         WATCH("watch", "Watches", "Watch again in @OnStart, and use a reminder to activate the actor after a crash");
 
         private final String noun;

@@ -13,12 +13,15 @@ import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.system.HostedLocalSystem;
+import dev.casty.schedule.Cron;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.EventSource;
+import dev.casty.spi.PoolSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The local actor system inside a cluster node, with the extra operations that the node ({@link SystemHost}) needs.
  * Thread-safe.
  */
-public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
+public interface HostedSystem extends ActorSystem, EventSource, PoolSystem, HealthChecks {
     /** Starts the local system of a node. */
     static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
         return new HostedLocalSystem(config, platform, host);
@@ -111,6 +114,18 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Replaces the numbers of a limit from now on. */
     void overrideLimit(LimitOverride override);
+
+    /** Replaces the size of a pool from now on. */
+    void overridePoolSize(String name, int size);
+
+    /** Starts the selected schedules once background work may run, and returns the names of all. */
+    List<String> startSchedules(Predicate<String> selected);
+
+    /** Makes the actor of each started schedule check now. */
+    void checkSchedules();
+
+    /** Replaces the times of a schedule from now on. */
+    void overrideSchedule(String name, Cron cron);
 
     /** Replaces the memory budget from now on. */
     void overrideMemoryBudget(long bytes);

@@ -3,9 +3,11 @@ package dev.casty.runtime.actor.host;
 import dev.casty.LimitOverride;
 import dev.casty.Provisions;
 import dev.casty.journal.Journal;
+import dev.casty.schedule.Cron;
 import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
  * @param limits the overrides of limits, of which the last for each name applies
  * @param memoryBudget the bytes that keyed actors may take; empty for a share of the heap
+ * @param schedules the overrides of schedules, by name
+ * @param poolSizes the overrides of the sizes of pools, by name
  */
 public record SystemConfig(
         String name,
@@ -31,7 +35,9 @@ public record SystemConfig(
         boolean holdsBackgroundWork,
         Duration shutdownTimeout,
         List<LimitOverride> limits,
-        OptionalLong memoryBudget) {
+        OptionalLong memoryBudget,
+        Map<String, Cron> schedules,
+        Map<String, Integer> poolSizes) {
     public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     /** The monitor visits every worker once per millisecond. */
@@ -56,6 +62,15 @@ public record SystemConfig(
             throw new IllegalArgumentException("memoryBudget must be positive, but was " + bytes);
         }
         return bytes;
+    }
+
+    /** Returns the argument if it is a valid size of a pool, and otherwise throws. */
+    public static int checkPoolSize(String name, int size) {
+        Objects.requireNonNull(name, "name");
+        if (size < 1) {
+            throw new IllegalArgumentException("the size of the pool " + name + " must be at least 1, but was " + size);
+        }
+        return size;
     }
 
     /** Returns the argument if it is a valid shutdown timeout, and otherwise throws. */

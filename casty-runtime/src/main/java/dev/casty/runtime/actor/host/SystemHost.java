@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The callbacks through which a {@link HostedSystem} consults the cluster node that contains it. */
 public interface SystemHost extends ActorHost {
+    /** Returns whether this node has a role. */
+    boolean hasRole(String role);
+
     /** Returns the system that actors see through their context. */
     ActorSystem system();
 

@@ -114,7 +114,7 @@ public record RetryPolicy(
     }
 
     /** Returns the delay after a number of failures. Jitter lengthens it by up to a fifth, but not past the maximum. */
-    long backoffNanos(int failures, RandomGenerator random) {
+    public long backoffNanos(int failures, RandomGenerator random) {
         double grown = initialBackoffNanos * Math.pow(multiplier, failures - 1);
         double base = Math.max((double) initialBackoffNanos, Math.min(grown, maxBackoffNanos / (1 + JITTER)));
         return Math.min((long) (base * (1 + JITTER * random.nextDouble())), maxBackoffNanos);

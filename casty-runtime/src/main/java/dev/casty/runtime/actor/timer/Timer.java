@@ -4,6 +4,7 @@ import dev.casty.inspect.ActorReport;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +25,15 @@ public final class Timer extends ScheduledMessage {
     /** The arguments with which a start hook has set a timer. */
     record Origin(Object message, long delayNanos, long intervalNanos) {}
 
+    /** The message of a timer that never fires. It gives a subscription the lifetime of a timer. */
+    public record Anchor(GeneratedRef emitter, Runnable onCancel) {}
+
     Timer(Timers owner, ReceivingCell receiver, Object message, long intervalNanos, @Nullable Origin origin) {
         super(receiver, message);
         this.origin = origin;
         this.owner = owner;
         this.intervalNanos = intervalNanos;
-        observed = receiver.observe(MessageInfo.Kind.TIMER, message);
+        observed = message instanceof Anchor ? null : receiver.observe(MessageInfo.Kind.TIMER, message);
     }
 
     void start(long delayNanos) {
@@ -77,6 +81,10 @@ public final class Timer extends ScheduledMessage {
 
     /** Describes the timer for inspection. The due time may be one tick out of date. */
     ActorReport.Timer report() {
+        if (message() instanceof Anchor anchor) {
+            return new ActorReport.Timer(
+                    "subscription to " + anchor.emitter().path(), Duration.ofNanos(Long.MAX_VALUE), null);
+        }
         return new ActorReport.Timer(
                 Descriptions.name(message()),
                 Duration.ofNanos(dueNanos - now()),
@@ -92,5 +100,8 @@ public final class Timer extends ScheduledMessage {
     public void cancel() {
         super.cancel();
         owner.remove(this);
+        if (message() instanceof Anchor anchor) {
+            anchor.onCancel().run();
+        }
     }
 }

@@ -39,6 +39,13 @@ public final class Timers {
         return timer;
     }
 
+    /** Adds a timer that never fires. */
+    public Timer anchor(ReceivingCell receiver, Timer.Anchor anchor) {
+        var timer = new Timer(this, receiver, anchor, 0, null);
+        pending.add(timer);
+        return timer;
+    }
+
     void remove(Timer timer) {
         pending.remove(timer);
     }

@@ -25,6 +25,11 @@ public final class SpawnRules {
             return Provisions.none();
         }
 
+        /** Returns whether this process has a role. Only a cluster node may lack one. */
+        default boolean hasRole(String role) {
+            return true;
+        }
+
         /** Throws if the storage can't support the view or the event log of a durable class. */
         default void admit(ActorType<?, ?> type) {}
     }
@@ -88,7 +93,8 @@ public final class SpawnRules {
      * @param path the actor's path, or the part of it that is already known
      */
     public static void checkSpec(ActorSpec<?> spec, boolean named, String path, Resources resources) {
-        checkProvided(Objects.requireNonNull(spec, "spec"), resources);
+        checkRole(Objects.requireNonNull(spec, "spec").type(), resources);
+        checkProvided(spec, resources);
         if (!spec.durable()) {
             checkNotPassivating(spec);
             return;
@@ -106,6 +112,15 @@ public final class SpawnRules {
         if (!named) {
             throw new IllegalArgumentException(name + " is @Durable, and its state is stored under its path: spawn it"
                     + " and all its ancestors with actor(name, spec), or spawn it with .durable(false)");
+        }
+    }
+
+    /** A class that declares no role may be a local actor anywhere, such as the child of one that has a role. */
+    private static void checkRole(ActorType<?, ?> type, Resources resources) {
+        var role = type.role();
+        if (!role.equals(ActorType.MAIN_ROLE) && !resources.hasRole(role)) {
+            throw new IllegalStateException(type.name() + " needs the role " + role + ", which this node lacks: make"
+                    + " it @Keyed, or spawn it with ClusterScope.cluster(), so that the cluster places it");
         }
     }
 

@@ -42,6 +42,8 @@ final class ActorListings {
     /** Lists only the actors with injected dependencies, a view or an event log, so that startup needn't load the others. */
     private static final String REQUIRING = "META-INF/casty/requiring/";
 
+    private static final String SCHEDULED = "META-INF/casty/scheduled/";
+
     private static final Pattern CLASS_NAME =
             Pattern.compile("\\p{javaJavaIdentifierPart}+(\\.\\p{javaJavaIdentifierPart}+)*");
 
@@ -71,6 +73,15 @@ final class ActorListings {
     /** Like {@link #all}, but only the types that depend on injected values or on a kind of storage. */
     List<ActorType<?, ?>> withDependencies() {
         return loadFolder(REQUIRING);
+    }
+
+    /** Like {@link #all}, but only the types that have schedules. */
+    List<ActorType<?, ?>> withSchedules() {
+        return loadFolder(SCHEDULED);
+    }
+
+    static boolean anyHasSchedules(Set<ClassLoader> loaders) {
+        return urls(loaders, SCHEDULED).findAny().isPresent();
     }
 
     /** Whether any type may have such dependencies. */

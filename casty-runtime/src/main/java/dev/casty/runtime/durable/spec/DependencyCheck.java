@@ -5,6 +5,7 @@ import dev.casty.Requirement;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -17,7 +18,15 @@ public final class DependencyCheck {
 
     /** Logs the missing dependencies, or throws {@link IllegalStateException} if they are required. */
     public static void check(String system, Provisions provisions) {
-        var missing = findProblems(TypeIndex.withDependencies(), provisions);
+        check(system, provisions, any -> true);
+    }
+
+    /** Like {@link #check(String, Provisions)}, for a node that hosts only the classes with some roles. */
+    public static void check(String system, Provisions provisions, Predicate<String> hasRole) {
+        var hosted = TypeIndex.withDependencies().stream()
+                .filter(each -> hasRole.test(each.role()))
+                .toList();
+        var missing = findProblems(hosted, provisions);
         if (missing.isEmpty()) {
             return;
         }
@@ -36,7 +45,7 @@ public final class DependencyCheck {
         }
     }
 
-    /** Like {@link #check}, for the views and event logs that the storage doesn't support. */
+    /** Like {@link #check(String, Provisions)}, for the views and event logs that the storage doesn't support. */
     public static void checkStorage(String system, Provisions provisions, StorageSupport storage) {
         reportStorage(system, provisions.isRequired(), storage);
     }

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.spec;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.durable.effects.limit.grant.LimiterType;
+import dev.casty.runtime.durable.schedule.ScheduleActorType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
 import dev.casty.spi.KeyType;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,17 @@ public final class TypeIndex {
         return atStart != null && isApplication && (context == null || !isAncestor(atStart, context))
                 ? new TypeIndex(Set.of(atStart))
                 : load();
+    }
+
+    /**
+     * Returns a supplier of the types that have schedules, which loads no class if there are none. It uses the class
+     * loaders that the current thread has now.
+     */
+    public static Supplier<List<ActorType<?, ?>>> withSchedules() {
+        var loaders = loaders();
+        return () -> ActorListings.anyHasSchedules(loaders)
+                ? new ActorListings(loaders, provided(loaders)).withSchedules()
+                : List.of();
     }
 
     /** Returns the types that depend on injected values or on a kind of storage. Loads no class if there are none. */
@@ -169,6 +182,8 @@ public final class TypeIndex {
     public ActorType<?, ?> require(String stableName) {
         if (stableName.equals(LimiterType.INSTANCE.stableName())) {
             add(LimiterType.INSTANCE); // not listed, so that an application without limits doesn't see it
+        } else if (stableName.equals(ScheduleActorType.INSTANCE.stableName())) {
+            add(ScheduleActorType.INSTANCE);
         } else if (!byName.containsKey(stableName)) {
             listings.named(stableName).stream()
                     .filter(each -> each.stableName().equals(stableName))

@@ -48,6 +48,9 @@ public final class SystemProjections implements Projections {
     private final Map<String, RunningProjection> running = new ConcurrentSkipListMap<>();
     private final PoolExhaustion exhaustion;
 
+    /** False on a cluster node without the role {@code main}, which leaves projections to the others. */
+    private final boolean runsProjections;
+
     /** Shared by all pollers of the log, because an event for one of them suggests more. */
     private final IdleBackoff polls;
 
@@ -59,7 +62,9 @@ public final class SystemProjections implements Projections {
             Platform platform,
             SystemEffects effects,
             EventDecoding decoding,
-            Supplier<TypeIndex> types) {
+            Supplier<TypeIndex> types,
+            boolean runsProjections) {
+        this.runsProjections = runsProjections;
         this.log = log;
         this.platform = platform;
         this.effects = effects;
@@ -118,6 +123,9 @@ public final class SystemProjections implements Projections {
     private Cancellable open(Projector projection, @Nullable ProjectionTransactions transactions) {
         var name = projection.name();
         var store = log(name);
+        if (!runsProjections) {
+            return () -> {};
+        }
         var emitters = new HashMap<String, ActorType<?, ?>>();
         projection.emitters().forEach(each -> emitters.put(each, types.get().require(each)));
         var cursor = store.open(

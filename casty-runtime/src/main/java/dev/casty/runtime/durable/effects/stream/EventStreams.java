@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.subscription.EventCursor;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedRef;
@@ -25,7 +26,7 @@ public final class EventStreams {
     private final Function<String, Surroundings> surroundings;
     private final Map<Key, EventFeed> feeds = new LinkedHashMap<>();
 
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     private record Key(String location, ActorType<?, ?> type) {}
 
@@ -49,10 +50,7 @@ public final class EventStreams {
     }
 
     public Flow.Publisher<Emitted<Object>> publisher(GeneratedRef emitter, EventPosition after) {
-        if (!(emitter.target() instanceof ActorEndpoint endpoint)) {
-            throw new IllegalArgumentException(
-                    "events must be read through the actor's own ref, but " + emitter + " comes from deliverTo");
-        }
+        var endpoint = endpointOf(emitter);
         var position = LogPosition.of(after);
         var type = emitter.actorType();
         var decoder = new EventDecoder(endpoint.path(), type, surroundings.apply(endpoint.path()));
@@ -61,6 +59,22 @@ public final class EventStreams {
             var subscription = new EventSubscription(subscriber, decoder, context);
             subscription.start(join(endpoint, type, position, subscription));
         };
+    }
+
+    /** Opens a position for a subscribing actor. {@code wake} must only schedule a task. */
+    public EventCursor cursor(GeneratedRef emitter, EventPosition after, Runnable wake) {
+        var endpoint = endpointOf(emitter);
+        var type = emitter.actorType();
+        var decoder = new EventDecoder(endpoint.path(), type, surroundings.apply(endpoint.path()));
+        return new FeedCursor(join(endpoint, type, LogPosition.of(after), wake), decoder, () -> isClosed);
+    }
+
+    private static ActorEndpoint endpointOf(GeneratedRef emitter) {
+        if (emitter.target() instanceof ActorEndpoint endpoint) {
+            return endpoint;
+        }
+        throw new IllegalArgumentException(
+                "events must be read through the actor's own ref, but " + emitter + " comes from deliverTo");
     }
 
     private synchronized EventFeed.Reader join(

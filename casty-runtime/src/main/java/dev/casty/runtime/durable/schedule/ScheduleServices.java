@@ -1,0 +1,37 @@
+package dev.casty.runtime.durable.schedule;
+
+import dev.casty.runtime.actor.event.EventBus;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** What the actors of schedules get from the system in which they run. Thread-safe. */
+public final class ScheduleServices {
+    private final DeclaredSchedules declared;
+    private final EventBus events;
+    private final Map<String, LongAdder> refusals = new ConcurrentHashMap<>();
+
+    ScheduleServices(DeclaredSchedules declared, EventBus events) {
+        this.declared = declared;
+        this.events = events;
+    }
+
+    DeclaredSchedules declared() {
+        return declared;
+    }
+
+    /** Reports a run that has ended without success. */
+    void refused(String name, Instant time, String reason) {
+        refusals.computeIfAbsent(name, any -> new LongAdder()).increment();
+        events.warn(
+                ScheduleServices.class,
+                "The run of the schedule " + name + " for " + time + " is not repeated, because " + reason
+                        + ". The schedule continues with its next time");
+    }
+
+    long refusals(String name) {
+        var count = refusals.get(name);
+        return count == null ? 0 : count.sum();
+    }
+}
