@@ -15,6 +15,7 @@ import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.annotation.SupervisionStrategy;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.schedule.Cron;
 import dev.casty.spi.ActorConstructor;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
@@ -67,6 +68,7 @@ final class Samples {
         add(List.class, List.of(ref));
         add(Class.class, Puppet.Note.class);
         add(Object.class, new Puppet.Note("sample"));
+        add(Cron.class, Cron.NEVER);
         add(LimitOverride.class, LimitOverride.of("provider"));
         add(Supervision.class, Supervision.restart());
         add(SupervisionStrategy.class, SupervisionStrategy.RESTART);

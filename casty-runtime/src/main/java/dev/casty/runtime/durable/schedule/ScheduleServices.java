@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What the actors of schedules get from the system in which they run. Thread-safe. */
-public final class ScheduleServices {
+final class ScheduleServices {
     private final DeclaredSchedules declared;
     private final EventBus events;
     private final Map<String, LongAdder> refusals = new ConcurrentHashMap<>();
