@@ -35,8 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class GoldenSamplesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/samples.txt");
-    /** These samples are skipped, because Spring and Kafka are not on the class path. */
-    private static final Set<String> SKIPPED = Set.of("auction", "billing", "kafka", "shop-service", "tips");
+    /** These samples have their own casty.schema. Most need Spring or Kafka, which are not on the class path. */
+    private static final Set<String> SKIPPED =
+            Set.of("auction", "billing", "kafka", "shop-service", "thumbnails", "tips");
 
     private static final String ADVICE =
             "what users have stored has this form: keep it. Only if the sample itself is another one now, take its"
