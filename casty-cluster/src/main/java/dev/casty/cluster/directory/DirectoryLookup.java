@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Locates unsharded clustered actors through the directory, and creates them if they don't exist.
  *
  * <p>Only the first home node of a name on the ring may create its actor, so concurrent spawns get the same one. If
- * it lacks the actor's role, it chooses the next node on the ring that has it. The actor stays where it was created for as long as that node lives, even if the ring changes.
+ * it lacks the actor's role, it chooses the next node on the ring that has it. The actor stays where it was created for
+ * as long as that node lives, even if the ring changes.
  * {@code ShardedActorLocator} is the counterpart for sharded actors. Confined to the event loop.
  */
 public final class DirectoryLookup implements ActorLocator {

@@ -13,8 +13,8 @@ import java.util.Set;
  * The newest protocol version of a node, the features that it supports, its zone and its roles.
  *
  * <p>On the wire, the version and the number of names are varints, and the names follow as strings. The zone follows
- * as a string, and then the roles as a count and strings. Both are left out from the end if they have their defaults. Unknown names and trailing bytes are ignored, so that later versions can
- * add either.
+ * as a string, and then the roles as a count and strings. Both are left out from the end if they have their defaults.
+ * Unknown names and trailing bytes are ignored, so that later versions can add either.
  */
 public record Capabilities(int version, Set<Capability> features, String zone, Set<String> roles) {
     /** The roles of a node that declares none. */
@@ -43,7 +43,7 @@ public record Capabilities(int version, Set<Capability> features, String zone, S
         Primitives.writeVarint(out, features.size());
         features.stream().sorted().forEach(each -> Primitives.writeString(out, each.wireName()));
         boolean hasRoles = !roles.equals(ONLY_MAIN);
-        if (!zone.isEmpty() || hasRoles) {
+        if (has(Capability.BALANCED_PLACEMENT) && (!zone.isEmpty() || hasRoles)) {
             Primitives.writeString(out, zone);
         }
         if (hasRoles) {

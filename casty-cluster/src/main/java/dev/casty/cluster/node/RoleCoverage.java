@@ -62,7 +62,7 @@ final class RoleCoverage {
                 var affected = classes.isEmpty() ? "actors without a role" : "the actors of " + classes;
                 warnings.add(Health.Reason.warning(
                         "no member has the role " + role + ", so asks to " + affected
-                                + " fail, and deliveries and calls" + " wait. Start a node with that role",
+                                + " fail, and deliveries and calls wait. Start a node with that role",
                         missingSince.computeIfAbsent(role, any -> clock.instant())));
             }
         });

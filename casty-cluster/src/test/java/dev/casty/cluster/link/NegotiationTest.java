@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes learn each other's capabilities, and never send an item that the peer doesn't know. */
 class NegotiationTest {
@@ -64,6 +66,19 @@ class NegotiationTest {
         introduce(node, peer);
 
         assertThat(known(peer, node).zone()).isEqualTo("eu-west-1a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "main", "gpu", "main gpu"})
+    void aPeerLearnsTheRolesWithTheCapabilities(String names) {
+        var roles = names.isEmpty() ? Set.<String>of() : Set.of(names.split(" "));
+        var peer = node.another();
+        node.links().negotiation().declareRoles(roles);
+
+        introduce(node, peer);
+
+        assertThat(known(peer, node).roles()).isEqualTo(roles);
+        assertThat(known(peer, node).zone()).isEmpty();
     }
 
     @Test

@@ -50,7 +50,7 @@ class Protocol2FuzzTest {
 
     @Test
     void capabilitiesThatAreAcceptedSurviveARoundTrip() {
-        var all = new Capabilities(2, Set.of(Capability.values()));
+        var all = new Capabilities(2, Set.of(Capability.values()), "zone", Set.of("main", "gpu"));
         Seeds.forEach(
                 INPUTS,
                 seed -> decode(() -> {

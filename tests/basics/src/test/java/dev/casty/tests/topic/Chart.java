@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A durable subscriber that stores its position, and so applies each event exactly once. */
-@Actor(methods = true)
+@Actor(methods = true, refusals = Viewer.Rejected.class)
 @Durable
 @Keyed("chart")
 @Subscribes(Ticker.class)
@@ -42,6 +42,12 @@ final class Chart {
     @On(SubscriptionEnded.class)
     void ended(SubscriptionEnded end) {
         ends++;
+    }
+
+    @On
+    void subscribeAndRefuse(ChartContext ctx) {
+        ctx.subscribe(TickerRef.of(ctx, "eur"), position);
+        throw new Viewer.Rejected("one subscription is enough");
     }
 
     @On

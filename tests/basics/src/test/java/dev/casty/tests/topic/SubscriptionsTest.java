@@ -3,6 +3,7 @@ package dev.casty.tests.topic;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.Cancellable;
 import dev.casty.depth.Seeds;
@@ -98,6 +99,18 @@ class SubscriptionsTest {
             assertThat(scene.script.prices).containsExactly(1);
             assertThat(scene.readers()).isZero();
         }));
+    }
+
+    @Test
+    void aSubscriptionOfARefusedTurnIsRolledBack() {
+        simulate(scene -> {
+            var chart = ChartRef.of(scene.sim.system(), "a");
+            assertThatThrownBy(chart::subscribeAndRefuse).isInstanceOf(Viewer.Rejected.class);
+            scene.publish(2);
+
+            assertThat(chart.prices()).containsExactly(1, 2);
+            assertThat(scene.readers()).isEqualTo(1);
+        });
     }
 
     @Test
