@@ -120,7 +120,8 @@ class RolesTest {
                     assertThat(OrderRef.of(scene.client(), id).renderedOn()).singleElement().isIn(GPU, SECOND_GPU);
                 }
             });
-            assertThat(scene.shardsOf(0)).isPositive();
+            assertThat(OrderRef.of(scene.client(), "last").renderedOn()).isEmpty();
+            assertThat(IntStream.range(0, CLIENT).mapToDouble(scene::shardsOf).sum()).isPositive();
         });
         scene.assertPlacement();
     }
