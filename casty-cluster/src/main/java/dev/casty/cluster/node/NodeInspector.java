@@ -21,6 +21,7 @@ import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.SystemReport;
 import dev.casty.pool.PoolStatus;
 import dev.casty.schedule.ScheduleStatus;
+import dev.casty.spi.ActorType;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,9 +170,8 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     private Map<String, Integer> shares() {
         var shares = new HashMap<String, Integer>();
         for (int i = 0; i < SAMPLES; i++) {
-            var home = wiring.view.homeOf("sample-" + i);
-            if (home != null) {
-                shares.merge(home.address().toString(), 1, Integer::sum);
+            for (var host : wiring.roles.preferenceOf("sample-" + i, 1, ActorType.MAIN_ROLE)) {
+                shares.merge(host.address().toString(), 1, Integer::sum);
             }
         }
         return shares;

@@ -23,4 +23,9 @@ public class Barrier extends Envelope {
     public Object message() {
         return "a barrier";
     }
+
+    @Override
+    protected final boolean isMarker() {
+        return true;
+    }
 }

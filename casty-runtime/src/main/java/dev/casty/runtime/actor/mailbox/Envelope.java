@@ -26,6 +26,11 @@ public abstract class Envelope extends QueueNode {
         return false;
     }
 
+    /** Whether it only marks a place in the mailbox, so that meters and reports don't count it as a message. */
+    protected boolean isMarker() {
+        return false;
+    }
+
     /** Returns a node for this envelope that no queue has used. */
     final QueueNode toNode() {
         if (wasEnqueued) {

@@ -206,11 +206,12 @@ public abstract class LinkedQueue {
         return null;
     }
 
-    /** Returns the number of messages, capped at {@code limit}. */
+    /** Returns the number of messages other than markers, capped at {@code limit}. */
     public final int count(int limit) {
         int count = 0;
         for (var node = head(); node != null && count < limit; node = (QueueNode) NEXT.getAcquire(node)) {
-            if (node.message != null) {
+            var message = node.message;
+            if (message != null && !(message instanceof Envelope envelope && envelope.isMarker())) {
                 count++;
             }
         }

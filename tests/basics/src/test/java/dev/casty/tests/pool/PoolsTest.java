@@ -6,12 +6,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.tests.shared.Figures;
 import dev.casty.MailboxFullException;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.shared.CounterRef;
+import dev.casty.tests.shared.Figures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -95,6 +95,7 @@ class PoolsTest {
                     .hasMessageContaining("/pool:workers");
             assertThat(Figures.sum(sim.system(), "casty.pool.busy")).isEqualTo(Worker.SIZE);
             assertThat(Figures.sum(sim.system(), "casty.pool.queued")).isEqualTo(Worker.QUEUE);
+            assertThat(sim.system().inspector().system().classes()).allMatch(each -> each.waiting() == 0);
         });
     }
 

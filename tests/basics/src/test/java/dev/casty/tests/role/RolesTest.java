@@ -169,6 +169,8 @@ class RolesTest {
             assertThat(scene.client().members().stream().map(scene.client()::rolesOf))
                     .containsOnly(Set.of("main"), Set.of("gpu"), Set.of());
             assertThat(Figures.sum(scene.client(), "casty.cluster.role.nodes")).isEqualTo(5);
+            var report = scene.cluster.await(scene.client().inspector().cluster()).orElseThrow();
+            assertThat(report.members()).filteredOn(each -> each.share() > 0).hasSize(CLIENT);
 
             scene.cluster.leave(first);
 
