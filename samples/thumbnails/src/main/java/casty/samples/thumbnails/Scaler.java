@@ -5,7 +5,7 @@ import dev.casty.annotation.On;
 import dev.casty.pool.Pool;
 import java.io.IOException;
 
-/** Scales images. A decoded image takes up to 64 MB, so the size of the pool bounds the memory as well as the CPU. */
+/** Scales images. A decoded image is large, so the size of the pool bounds the memory as well as the CPU. */
 // region pool
 @Actor(methods = true, refusals = InvalidImageException.class)
 @Pool(name = "scalers", size = 4, queue = 100)
