@@ -21,6 +21,8 @@ record CronPattern(long minutes, long hours, long days, long months, long weekda
     static final int MAX_OCCURRENCE = 5;
     static final int DAYS_PER_WEEK = 7;
 
+    private static final long EVERY_HOUR = CronField.HOUR.all();
+
     /** Within a century, dates and weekdays repeat after 28 years. */
     private static final LocalDate CYCLE_START = LocalDate.of(2000, 1, 1);
 
@@ -41,7 +43,7 @@ record CronPattern(long minutes, long hours, long days, long months, long weekda
     }
 
     boolean hasEveryHour() {
-        return hours == CronField.HOUR.all();
+        return hours == EVERY_HOUR;
     }
 
     boolean restrictsBothDayFields() {
