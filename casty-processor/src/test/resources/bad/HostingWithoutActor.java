@@ -1,15 +1,18 @@
-// expect: CASTY-0406 | void forgotten( | @Schedule has no effect
 // expect: CASTY-0406 | "plain" | @Pool
 // expect: CASTY-0406 | @Subscribes( | @Subscribes
-// expect: CASTY-0406 | "saga" | @Pool
+// expect: CASTY-0406 | "projection" | @Pool
+// expect: CASTY-0406 | void forgotten( | @Schedule has no effect
+// expect: CASTY-0406 | void projected( | @Schedule has no effect
 package bad;
 
 import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
-import dev.casty.annotation.Saga;
-import dev.casty.annotation.Start;
-import dev.casty.annotation.Step;
+import dev.casty.annotation.OnRebuild;
+import dev.casty.annotation.Projection;
 import dev.casty.pool.Pool;
 import dev.casty.schedule.Schedule;
 import dev.casty.topic.Subscribes;
@@ -33,16 +36,24 @@ final class HostingWithoutActor {
     @Subscribes(Nightly.class)
     static final class Chart {}
 
-    @Saga
-    @Keyed("hosting-order")
-    @Pool(name = "saga", size = 2)
-    abstract static class Order {
-        Order(int id) {}
+    @Actor
+    @Durable
+    @Keyed("hosting-source")
+    @Emits(Job.class)
+    @EventLog
+    static final class Source {
+        @On
+        void work(Job job) {}
+    }
 
-        @Start
-        void begin(Job job) {}
+    @Projection(value = "hosting", of = Source.class)
+    @Pool(name = "projection", size = 2)
+    static final class Totals {
+        @On
+        @Schedule(name = "projected", cron = "@daily", zone = "UTC")
+        void projected(Job job) {}
 
-        @Step(pointOfNoReturn = true)
-        void ship() {}
+        @OnRebuild
+        void clear() {}
     }
 }

@@ -111,7 +111,8 @@ public final class MisplacedAnnotationReader {
     }
 
     private static Stream<MisplacedAnnotation> schedule(Elements elements, Element method) {
-        return method.getEnclosingElement() instanceof TypeElement holder && !mayBeHandler(elements, holder, method)
+        return method.getEnclosingElement() instanceof TypeElement holder
+                        && (ProjectionReader.isProjection(holder) || !mayBeHandler(elements, holder, method))
                 ? Stream.of(new MisplacedSchedule(
                         method.getSimpleName().toString(), Declarations.read(holder), Origin.of(method)))
                 : Stream.empty();

@@ -110,9 +110,9 @@ public final class PlacementValidator {
 
     private static Violation schedule(MisplacedSchedule misplaced) {
         var method = misplaced.holder().name().simpleName() + "." + misplaced.method();
-        return error(misplaced, "@Schedule has no effect on " + method + ", which is not a handler")
+        return error(misplaced, "@Schedule has no effect on " + method + ", which is not a handler of an actor")
                 .because("a schedule sends a message to a @Keyed actor")
-                .help("annotate the method with @On too, in an actor's class");
+                .help("move @Schedule to a method with @On in such an actor, or remove it");
     }
 
     private static Violation unstored(Unstored misplaced) {

@@ -37,7 +37,7 @@ public final class Warnings {
             case TRANSACTION -> "call a @Transactional bean or a TransactionTemplate, injected with @Provided";
             case ASYNC -> "use send(...) or askAsync(...) so that the caller doesn't wait, or return a CompletionStage";
             case SCHEDULE ->
-                "call ctx.tick(...) in an @OnStart method, or let a @Scheduled bean send the actor a message";
+                "use @Schedule on a handler of a @Keyed actor, or call ctx.tick(...) in an @OnStart method";
             case LISTENER -> "move the listener to a bean that sends the actor a message";
             case AUTHORIZATION -> "check access in the controller or bean that sends the message; no check runs here";
             case INTERCEPTOR -> "move the annotated code to a bean, and inject that bean with @Provided";
