@@ -3,8 +3,10 @@ package dev.casty.tests.guarantees;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.trace.Observation;
+import dev.casty.tests.guarantees.trace.Observation.Aspect;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Banked;
+import dev.casty.tests.guarantees.trace.Observation.Counted;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Deployed;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -60,6 +62,18 @@ final class Coverage {
         count(
                 "withdrawn calls",
                 floods.stream().mapToLong(Observation.Flooded::withdrawn).sum());
+        countAudited("scheduled runs", trace, Aspect.SCHEDULE);
+        countAudited("jobs of pools", trace, Aspect.POOL);
+        countAudited("events of subscribers", trace, Aspect.SUBSCRIPTION);
+    }
+
+    private void countAudited(String name, Trace trace, Aspect aspect) {
+        count(
+                name,
+                trace.all(Counted.class).stream()
+                        .filter(each -> each.aspect() == aspect)
+                        .mapToLong(Counted::count)
+                        .sum());
     }
 
     /** Counts the items of {@link StoredBytes}. */

@@ -48,6 +48,16 @@ class GuaranteesTest {
 
     @ParameterizedTest
     @EnumSource(names = "HANDOVER", mode = EnumSource.Mode.EXCLUDE)
+    void schedulesPoolsAndSubscriptionsKeepTheGuarantees(Storage storage) {
+        int seeds = storage.isCluster() ? Depth.of(1, 3, 500) : Depth.of(1, 6, 2_000);
+
+        var coverage = search(requiring(Feature.SCHEDULES, Feature.POOLS, Feature.SUBSCRIPTIONS), storage, seeds);
+
+        Seeds.checkSample(seeds, () -> assertThat(coverage.of("scheduled runs")).isPositive());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "HANDOVER", mode = EnumSource.Mode.EXCLUDE)
     void noShedOrWithdrawnRequestTakesEffect(Storage storage) {
         int seeds = storage.isCluster() ? Depth.of(0, 3, 400) : Depth.of(0, 8, 400);
         assumeTrue(seeds > 0, "compiling the older release takes seconds");

@@ -46,8 +46,12 @@ class PostgresProgramsTest {
     /** Longer than a lease. */
     private static final int MAX_FAULT_MILLIS = 8_000;
 
-    /** The simulated outbox table can't be restored atomically with a real database, and twins need virtual time. */
-    private static final Set<Feature> FEATURES = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX, Feature.SERIAL));
+    /**
+     * The simulated outbox table can't be restored atomically with a real database, and twins and schedules need virtual
+     * time.
+     */
+    private static final Set<Feature> FEATURES =
+            EnumSet.complementOf(EnumSet.of(Feature.OUTBOX, Feature.SERIAL, Feature.SCHEDULES));
 
     /** How long a busy machine may delay a reminder. No other rule is relaxed. */
     private static final Duration JITTER = Duration.ofSeconds(1);

@@ -99,6 +99,11 @@ final class Cluster implements Deployment {
     }
 
     @Override
+    public void startSchedules() {
+        environment.startSchedules();
+    }
+
+    @Override
     public void moveClock(long byMillis) {
         environment.moveClock(Duration.ofMillis(byMillis));
     }

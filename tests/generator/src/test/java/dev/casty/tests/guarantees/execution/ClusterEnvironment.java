@@ -31,6 +31,8 @@ interface ClusterEnvironment {
 
     void memoryBudget(long bytes);
 
+    void startSchedules();
+
     /** Returns the switch for a fault of the network or the storage. It may be turned off more than once. */
     Consumer<Boolean> outage(Action.Inject fault, int node);
 

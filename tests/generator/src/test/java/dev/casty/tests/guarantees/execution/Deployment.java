@@ -27,6 +27,8 @@ interface Deployment {
 
     void memoryBudget(long bytes);
 
+    void startSchedules();
+
     /** Starts a fault of the nodes, the network or the storage, and returns the task that ends it. */
     Runnable inject(Action.Inject fault);
 

@@ -11,9 +11,11 @@ import dev.casty.depth.PgBouncer;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.runtime.system.LocalSystem;
+import dev.casty.schedule.Cron;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.schedules.Diary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -122,9 +124,14 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
         return size() - 1;
     }
 
+    /** A real system starts all schedules on its class path, so these are paused. */
     private Supplier<ActorSystem> starter(PostgresJournal journal) {
         if (world.program().storage() == Storage.HANDOVER) {
-            var builder = ActorSystem.builder().journal(journal.handover(true)).provide(World.class, world);
+            var builder = ActorSystem.builder()
+                    .journal(journal.handover(true))
+                    .provide(World.class, world)
+                    .schedule(Diary.CATCHING_UP, Cron.NEVER)
+                    .schedule(Diary.SKIPPING, Cron.NEVER);
             // An interrupted commit can fail a start. An orchestrator would then start the process again.
             return () -> await().atMost(Duration.ofMinutes(1))
                     .pollInSameThread()
@@ -136,6 +143,8 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
                 .port(FreePorts.reserve())
                 .journal(journal)
                 .provide(World.class, world)
+                .schedule(Diary.CATCHING_UP, Cron.NEVER)
+                .schedule(Diary.SKIPPING, Cron.NEVER)
                 .build();
         return () -> ClusterSystem.start(config);
     }
@@ -199,6 +208,11 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
                 system instanceof DefaultClusterSystem node
                         ? node::overrideMemoryBudget
                         : ((LocalSystem) system)::overrideMemoryBudget);
+    }
+
+    @Override
+    public void startSchedules() {
+        throw new IllegalArgumentException("schedules need a clock that can be moved");
     }
 
     @Override

@@ -62,9 +62,7 @@ public final class Runner {
     private final Application application;
     private final Timeline timeline;
     private final Prober prober;
-    private final Shopkeeper shopkeeper;
-    private final Banker banker;
-    private final Flooder flooder;
+    private final Drivers drivers;
     private final World world;
     private final Set<Kind> kinds;
 
@@ -78,10 +76,8 @@ public final class Runner {
         this.world = world;
         recorder = world.recorder();
         application = new Application(deployment, world);
-        shopkeeper = new Shopkeeper(deployment, world, report);
-        banker = new Banker(deployment, world);
-        flooder = new Flooder(deployment, world);
-        timeline = new Timeline(deployment, application, shopkeeper, banker, flooder, world);
+        drivers = Drivers.of(deployment, world, report);
+        timeline = new Timeline(deployment, application, drivers, world);
         prober = new Prober(deployment, application, recorder);
     }
 
@@ -186,16 +182,20 @@ public final class Runner {
         waitQuietly();
         probe();
         var trace = recorder.trace();
-        var audits = new ArrayList<Observation>(shopkeeper.audit(trace));
-        audits.addAll(banker.audit(trace));
-        audits.addAll(flooder.audit());
+        var audits = new ArrayList<Observation>(drivers.pool().audit(trace));
+        audits.addAll(drivers.subscriptions().audit(trace));
+        var audited = withStorageAudits(trace);
+        audits.addAll(drivers.schedules().audit(trace));
+        return audited.with(audits);
+    }
+
+    private Trace withStorageAudits(Trace trace) {
+        var audits = new ArrayList<Observation>(drivers.shop().audit(trace));
+        audits.addAll(drivers.bank().audit(trace));
+        audits.addAll(drivers.floods().audit());
         if (!audits.isEmpty()) {
             // The audit takes time and may restart the node, so the workers' leftovers are not checked.
-            return new Trace(
-                    trace.program(),
-                    Stream.concat(trace.observations().stream(), audits.stream())
-                            .toList(),
-                    trace.end());
+            return trace.with(audits);
         }
         boolean checksLeftovers = Stream.of(Kind.RECORD_REMAINS, Kind.READ_LEAVES_RECORD, Kind.LARGE_VALUE_REMAINS)
                 .anyMatch(kinds::contains);
@@ -267,11 +267,12 @@ public final class Runner {
         return !handlersCreatedEffectsSince(trace);
     }
 
-    /** Returns the size of each actor's record, except that of the outbox's relay, which is never deleted. */
+    /** Returns the size of each actor's record, except for the actors that are never deleted. */
     private Map<String, Integer> records() {
         var sizes = new TreeMap<String, Integer>();
         deployment.storedBytes().orElse(Map.of()).forEach((path, bytes) -> sizes.put(EventRecorder.name(path), bytes));
         sizes.remove(Program.RELAY);
+        sizes.keySet().removeIf(each -> each.startsWith(Program.SHOP) || each.startsWith("casty.schedule"));
         return sizes;
     }
 

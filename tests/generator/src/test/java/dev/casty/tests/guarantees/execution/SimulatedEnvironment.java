@@ -86,6 +86,11 @@ final class SimulatedEnvironment implements ClusterEnvironment {
     }
 
     @Override
+    public void startSchedules() {
+        simulation.startSchedules();
+    }
+
+    @Override
     public void moveClock(Duration by) {
         simulation.setClock(by);
     }

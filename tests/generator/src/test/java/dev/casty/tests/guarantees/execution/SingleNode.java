@@ -79,6 +79,11 @@ final class SingleNode implements Deployment {
     }
 
     @Override
+    public void startSchedules() {
+        simulation.startSchedules();
+    }
+
+    @Override
     public void moveClock(long byMillis) {
         simulation.setClock(Duration.ofMillis(byMillis));
     }

@@ -24,9 +24,7 @@ final class Timeline {
     private final Deployment deployment;
     private final Application application;
     private final World world;
-    private final Shopkeeper shopkeeper;
-    private final Banker banker;
-    private final Flooder flooder;
+    private final Drivers drivers;
     private final Operator operator;
     private final Rollout rollout;
     private final List<Active> active = new ArrayList<>();
@@ -35,16 +33,8 @@ final class Timeline {
     /** The tasks that send the {@code once} requests again. */
     private final List<Runnable> repetitions = new ArrayList<>();
 
-    Timeline(
-            Deployment deployment,
-            Application application,
-            Shopkeeper shopkeeper,
-            Banker banker,
-            Flooder flooder,
-            World world) {
-        this.banker = banker;
-        this.flooder = flooder;
-        this.shopkeeper = shopkeeper;
+    Timeline(Deployment deployment, Application application, Drivers drivers, World world) {
+        this.drivers = drivers;
         this.deployment = deployment;
         this.application = application;
         this.world = world;
@@ -89,11 +79,17 @@ final class Timeline {
             case Action.Follow follow -> readers.add(follow(follow));
             case Action.Repair repair -> operator.start(application.node(repair.node()), repair);
             case Action.Deploy deploy -> rollout.deploy(deploy);
-            case Action.Shop shop -> shopkeeper.trade(application.node(shop.node()), shop);
-            case Action.Bank errand -> banker.start(application.node(errand.node()), errand);
+            case Action.Shop shop -> drivers.shop().trade(application.node(shop.node()), shop);
+            case Action.Bank errand -> drivers.bank().start(application.node(errand.node()), errand);
             case Action.Atomic atomic -> application.transact(atomic);
             case Action.Step step -> step(step);
             case Action.Flood flood -> flood(flood);
+            case Action.Jobs jobs -> drivers.pool().submit(application.node(jobs.node()), jobs);
+            case Action.Order order -> drivers.pool().order(application.node(order.node()), order.way());
+            case Action.Publish publish -> drivers.subscriptions().publish(application.node(publish.node()), publish);
+            case Action.Poke poke -> drivers.subscriptions().poke(application.node(poke.node()), poke);
+            case Action.StartSchedules() -> drivers.schedules().start();
+            case Action.AwaitMinute(int offset) -> advanceTo(now() + drivers.schedules().millisUntil(offset));
             case Action.Budget budget -> deployment.memoryBudget(budget.bytes());
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
@@ -143,7 +139,7 @@ final class Timeline {
 
     private void flood(Action.Flood flood) {
         for (int left = flood.requests(); left > 0; left--) {
-            flooder.request(flood);
+            drivers.floods().request(flood);
             advanceTo(now() + flood.gapMillis());
         }
     }

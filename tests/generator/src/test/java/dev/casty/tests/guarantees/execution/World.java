@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskTimeoutException;
 import dev.casty.Cancellable;
 import dev.casty.tests.fixtures.Defaults;
+import dev.casty.tests.guarantees.pools.JobLog;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
@@ -34,6 +35,7 @@ public final class World {
     private final Map<ActorSystem, WitnessRef> witnesses = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> handlerFailures = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> callFailures = new ConcurrentHashMap<>();
+    private final JobLog jobs = new JobLog();
     private final AtomicInteger callers = new AtomicInteger();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
     private final Map<Object, List<Cancellable>> timers = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -61,6 +63,10 @@ public final class World {
 
     public Recorder recorder() {
         return recorder;
+    }
+
+    public JobLog jobs() {
+        return jobs;
     }
 
     ReleaseLoader loader(Release release) {
@@ -176,6 +182,13 @@ public final class World {
         boolean succeeds = !externalOutage && callFailures.merge(effect, 1, Integer::sum) > failures;
         recorder.add(new Called(recorder.now(), actor, instance, effect, deliveryId, succeeds));
         return succeeds;
+    }
+
+    /** Fails the current handler while the external system is down. */
+    public void requireExternalSystem() {
+        if (externalOutage) {
+            throw new InjectedFailure(false);
+        }
     }
 
     void externalOutage(boolean on) {

@@ -158,7 +158,16 @@ public enum Kind {
     /** A program has another outcome, or another order between two actors, in one process with a journal in memory. */
     DIFFERS_FROM_ONE_PROCESS(30),
     /** A request of a flood has taken effect twice, or although it was shed or withdrawn. */
-    OVERLOAD_MISHANDLED(33);
+    OVERLOAD_MISHANDLED(33),
+
+    /** A schedule has repeated, reordered or missed a time, run one that it had to skip, or ended. */
+    SCHEDULE_MISHANDLED(39),
+
+    /** A pool has exceeded its size, repeated a job, given an ask no or a wrong outcome, or hidden a retried handler. */
+    POOL_MISHANDLED(40),
+
+    /** A subscriber's events differ from the committed ones, or its subscription has ended without a reason. */
+    SUBSCRIPTION_MISHANDLED(41);
 
     private final int rule;
 

@@ -137,6 +137,9 @@ public final class Oracle {
             case SAGA -> Kind.SAGA_INCOMPLETE;
             case BANK -> Kind.BANK_INCONSISTENT;
             case OVERLOAD -> Kind.OVERLOAD_MISHANDLED;
+            case SCHEDULE -> Kind.SCHEDULE_MISHANDLED;
+            case POOL -> Kind.POOL_MISHANDLED;
+            case SUBSCRIPTION -> Kind.SUBSCRIPTION_MISHANDLED;
         };
         return Violation.of(kind, "%s", audit);
     }

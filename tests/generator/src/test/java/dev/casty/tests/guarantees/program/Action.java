@@ -85,6 +85,24 @@ public sealed interface Action {
     record Flood(Way way, int requests, int gapMillis, int stalls, int busyMillis, int timeoutMillis)
             implements Action {}
 
+    /** Sends or asks several jobs of the same length to the pool of a node, without waiting for them. */
+    record Jobs(int node, int count, int millis, boolean fails) implements Action {}
+
+    /** Starts a handler that tries to change a durable actor through the pool. The way decides whether it is retried. */
+    record Order(int node, Way way) implements Action {}
+
+    /** Makes a topic emit events in one commit, without waiting for it. */
+    record Publish(int node, int topic, int events) implements Action {}
+
+    /** Sends a subscribing actor a message, which activates it, and restarts it if the handler fails. */
+    record Poke(int node, int listener, boolean fails) implements Action {}
+
+    /** Starts the schedules on all nodes, including those that start later. */
+    record StartSchedules() implements Action {}
+
+    /** Advances time until the wall clock is at this offset from a full minute, at which the schedules are due. */
+    record AwaitMinute(int offsetMillis) implements Action {}
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /** The random choices for one feature, which are independent of those for the others. */
 final class Choices {
@@ -39,6 +40,18 @@ final class Choices {
 
     Action ask(String actor, Command... commands) {
         return new Action.Ask(node(), actor, List.of(commands));
+    }
+
+    /** Inserts up to three actions before each action of a short program, and fewer in a long one. It adds no waits. */
+    Program interleave(Program program, Supplier<Action> added) {
+        var actions = new ArrayList<Action>();
+        for (var action : program.actions()) {
+            for (int left = oneIn(1 + program.actions().size() / 20) ? between(0, 3) : 0; left > 0; left--) {
+                actions.add(added.get());
+            }
+            actions.add(action);
+        }
+        return program.withActions(List.copyOf(actions));
     }
 
     /** Inserts consecutive actions at any position. */

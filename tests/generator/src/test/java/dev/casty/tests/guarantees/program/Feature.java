@@ -74,6 +74,12 @@ public enum Feature {
     BANK,
     /** In a cluster, a spawn that immediately follows the deletion of its name. */
     RESPAWN,
+    /** Jobs for a pool, and handlers that ask through it. */
+    POOLS,
+    /** Durable actors that subscribe to events. */
+    SUBSCRIPTIONS,
+    /** Two schedules that run every minute, one of them with {@code catchUp}. */
+    SCHEDULES,
     /** Makes the program {@linkplain Program#isSerial serial}, which excludes most other features and faults. */
     SERIAL,
     /** Makes a program of nothing but floods and faults. It is never chosen at random. */

@@ -29,7 +29,10 @@ public final class Generator {
             Feature.EVICTION,
             Feature.SHOP,
             Feature.BANK,
-            Feature.RESPAWN);
+            Feature.RESPAWN,
+            Feature.POOLS,
+            Feature.SUBSCRIPTIONS,
+            Feature.SCHEDULES);
 
     private final Storage storage;
     private final Defaults defaults;
@@ -107,6 +110,9 @@ public final class Generator {
             case SHOP -> TradeGenerator.addTo(program);
             case BANK -> ErrandGenerator.addTo(program, permittedFaults);
             case RESPAWN -> RespawnGenerator.addTo(program);
+            case POOLS -> JobGenerator.addTo(program);
+            case SUBSCRIPTIONS -> SubscriptionGenerator.addTo(program);
+            case SCHEDULES -> ScheduleGenerator.addTo(program);
             default -> throw new IllegalArgumentException(feature + " is not a layer");
         };
     }

@@ -30,7 +30,13 @@ public record Program(
     /** The keys of the bank's accounts. */
     public static final List<Integer> ACCOUNTS = List.of(0, 1, 2, 3);
 
-    /** The beginning of the names of the shop's and the bank's actors. */
+    /** The number of emitters that actors subscribe to. */
+    public static final int TOPICS = 2;
+
+    /** The number of subscribing actors. */
+    public static final int LISTENERS = 4;
+
+    /** The beginning of the names of the actors that an audit judges, such as those of the shop and the bank. */
     public static final String SHOP = "shop.";
 
     /** The actor that delivers and calls on behalf of an {@link Action.Step}. */

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds each release on first use, in a temporary folder that is deleted when the JVM exits. Thread-safe. */
 final class Loaders {
-    private static final String ACTOR_LISTINGS = ReleaseLoader.LISTINGS + "actors";
+    private static final List<String> LISTINGS =
+            List.of(ReleaseLoader.LISTINGS + "actors", ReleaseLoader.LISTINGS + "scheduled");
 
     private record Key(Release release, Defaults defaults, Style style) {}
 
@@ -51,7 +53,9 @@ final class Loaders {
     }
 
     private static ReleaseLoader loaderOf(@Nullable String ownPackage, Path classes) throws IOException {
-        copyListings(ownPackage, Files.createDirectories(classes.resolve(ACTOR_LISTINGS)));
+        for (var each : LISTINGS) {
+            copyListings(ownPackage, ReleaseLoader.testClasses().resolve(each), classes.resolve(each));
+        }
         return new ReleaseLoader(ownPackage, classes);
     }
 
@@ -79,8 +83,8 @@ final class Loaders {
     }
 
     /** Lists the checker's actors that the release takes from the classes of the tests. */
-    private static void copyListings(@Nullable String ownPackage, Path target) throws IOException {
-        var folder = ReleaseLoader.testClasses().resolve(ACTOR_LISTINGS);
+    private static void copyListings(@Nullable String ownPackage, Path folder, Path target) throws IOException {
+        Files.createDirectories(target);
         try (var listings = Files.newDirectoryStream(folder, "*.guarantees.*")) {
             for (var each : listings) {
                 if (ownPackage == null || !each.getFileName().toString().startsWith(ownPackage)) {

@@ -263,7 +263,10 @@ public sealed interface Observation {
     /** The floods had this many requests, of which some were shed or withdrawn. */
     record Flooded(Moment at, int requests, long shed, long withdrawn) implements Observation {}
 
-    /** A property that an audit of the shop, the bank or the stalls checks. */
+    /** An audit has found this many scheduled runs, jobs of a pool or events of a subscriber. */
+    record Counted(Moment at, Aspect aspect, int count) implements Observation {}
+
+    /** A property that an audit checks. */
     enum Aspect {
         ACKNOWLEDGED_TRADE,
         VIEW,
@@ -272,12 +275,12 @@ public sealed interface Observation {
         ERASURE,
         SAGA,
         BANK,
-        OVERLOAD
+        OVERLOAD,
+        SCHEDULE,
+        POOL,
+        SUBSCRIPTION
     }
 
-    /**
-     * The shop, the bank or the stalls were audited at the end of a run. The expected value follows from the actors' states and
-     * their replies.
-     */
+    /** A property was audited at the end of a run. The expected value follows from the actors' states and their replies. */
     record Audited(Moment at, Aspect aspect, String subject, Object expected, Object actual) implements Observation {}
 }
