@@ -72,10 +72,19 @@ final class ScheduleMonitor {
         } else if (cause != null) {
             failure = Health.Reason.warning(
                     "the schedule " + name + " can't be checked, so its runs may be waiting: "
-                            + Completions.unwrap(cause).getMessage(),
+                            + explain(cause),
                     failure == null ? now() : failure.since());
         }
         timer = platform.scheduler().schedule(pauseNanos(answer), this::check);
+    }
+
+    /** A release without schedules advises deploying the missing class, which is not the application's. */
+    static String explain(Throwable cause) {
+        var text = String.valueOf(Completions.unwrap(cause).getMessage());
+        int advice = text.indexOf(": there is no actor class " + ScheduleActorType.INSTANCE.stableName());
+        return advice < 0
+                ? text
+                : text.substring(0, advice) + ", whose version of Casty has no schedules. Upgrade that node";
     }
 
     private long pauseNanos(@Nullable ScheduleReport answer) {
