@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,16 +84,15 @@ class MetersOfTheGuideTest {
     }
 
     @Test
-    void theReferenceListsEachMeterAndNoOther() throws IOException {
+    void theReferenceListsEachMeterAndNoOther(@TempDir Path classes) throws IOException {
         var registry = new SimpleMeterRegistry();
         recordEveryEvent(registry);
         try (var system =
                         ActorSystem.builder().journal(FileJournal.at(directory)).build();
                 var cluster = DevelopmentCluster.start(2, MetersOfTheGuideTest::withGenerousTimeouts);
-                var shipping = ActorSystem.builder()
-                        .journal(new MemoryJournal())
-                        .askTimeout(Duration.ofMinutes(1))
-                        .build();
+                var nightly = new Nightly(classes);
+                var shipping = nightly.start(
+                        ActorSystem.builder().journal(new MemoryJournal()).askTimeout(Duration.ofMinutes(1))::build);
                 var ofSystem = new CastyMetrics(system);
                 var ofNode = new CastyMetrics(ownerOfReplicatedActor(cluster))) {
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
@@ -121,6 +121,9 @@ class MetersOfTheGuideTest {
         var shipment = ShipmentRef.of(system, 1);
         shipment.ask(new Shipment.Order());
         shipment.ask(new GetResult());
+        PrinterPool.of(system).ask(new Printer.Print(new CountDownLatch(0)));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !system.inspector().schedules().isEmpty());
         await().atMost(Duration.ofMinutes(1))
                 .until(() ->
                         system.figures().stream().anyMatch(each -> each.tags().containsKey("projection")));
