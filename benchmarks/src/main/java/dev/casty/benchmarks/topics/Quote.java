@@ -1,0 +1,4 @@
+package dev.casty.benchmarks.topics;
+
+/** An event. The numbers are consecutive, and start at 1. */
+record Quote(long number, String text) {}
