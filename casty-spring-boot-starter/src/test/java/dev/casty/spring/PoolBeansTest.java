@@ -1,15 +1,22 @@
 package dev.casty.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.casty.ActorSystem;
 import dev.casty.pool.PoolStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.generate.NameGenerator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.javapoet.ClassName;
 
 /** Each pool is a bean, whose size a property may override. */
 class PoolBeansTest {
@@ -42,6 +49,18 @@ class PoolBeansTest {
                     .withBean(Gallery.class)
                     .run(context ->
                             assertThat(context.getBean(Gallery.class).scalers()).isSameAs(own));
+        }
+    }
+
+    @Test
+    void anApplicationWithAPoolCanBeProcessedAheadOfTime() {
+        var generation = new DefaultGenerationContext(
+                new NameGenerator(ClassName.get(Gallery.class)), new InMemoryGeneratedFiles());
+        try (var context = new AnnotationConfigApplicationContext()) {
+            context.register(CastyAutoConfiguration.class, Gallery.class);
+
+            assertThatNoException()
+                    .isThrownBy(() -> new ApplicationContextAotGenerator().processAheadOfTime(context, generation));
         }
     }
 
