@@ -10,6 +10,7 @@ import dev.casty.runtime.system.LocalSystem;
 import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -30,7 +31,9 @@ record PatientScheduler(Scheduler real) implements Scheduler {
                 false,
                 SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
                 List.of(),
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Map.of(),
+                Map.of());
         var real = Platform.production(config.name(), SystemConfig.defaultWorkers());
         var scheduler = new PatientScheduler(real.scheduler());
         return LocalSystem.start(
