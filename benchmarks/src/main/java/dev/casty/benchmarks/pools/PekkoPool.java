@@ -8,7 +8,9 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Routers;
 
-/** Pekko's typed pool router, with its default of round robin. Workers that block get a thread each, as Pekko advises. */
+/**
+ * Pekko's typed pool router, with its default of round robin. Workers that block get a thread each, as Pekko advises.
+ */
 final class PekkoPool {
     private static final String SETTINGS = """
         pekko.actor.default-dispatcher {

@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Compares a {@code @Pool} with Pekko's pool router and a fixed thread pool, which is the baseline. Each has eight workers
- * and its own JVM, and the JVMs alternate. One thread keeps 32 requests in flight, so a latency includes the time in the queue.
+ * Compares a {@code @Pool} with Pekko's pool router and a fixed thread pool, which is the baseline. Each has eight
+ * workers and its own JVM, and the JVMs alternate. One thread keeps 32 requests in flight, so a latency includes the
+ * time in the queue.
  *
  * <p>The optional arguments are the seconds of warm-up, the number of rounds, and the seconds of one round.
  */

@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.HdrHistogram.Recorder;
 
-/** Keeps one pool loaded for each command {@code run SECONDS}. Its arguments are a {@link PoolKind} and a {@link JobMix}. */
+/**
+ * Keeps one pool loaded for each command {@code run SECONDS}. Its arguments are a {@link PoolKind} and a
+ * {@link JobMix}.
+ */
 final class PoolFork implements ParentJvm.CommandHandler {
     static final String RATE = "rate";
     static final String P99 = "p99-nanos";

@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Compares subscriptions with Pekko's {@code Topic}, which is the baseline. One emitter reaches 10,000 non-durable actors on
- * three nodes, which share a JVM and connect over TCP. The two JVMs alternate. Casty syncs each event to the file journal of
- * the emitter's node before it delivers it, whereas Pekko stores nothing. A missing, repeated or reordered event fails the run.
+ * Compares subscriptions with Pekko's {@code Topic}, which is the baseline. One emitter reaches 10,000 non-durable
+ * actors on three nodes, which share a JVM and connect over TCP. The two JVMs alternate. Casty syncs each event to the
+ * file journal of the emitter's node before it delivers it, whereas Pekko stores nothing. A missing, repeated or
+ * reordered event fails the run.
  *
  * <p>The optional arguments are the seconds of warm-up, the number of rounds, and the seconds of one round.
  */

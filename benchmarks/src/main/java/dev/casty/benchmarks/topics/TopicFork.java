@@ -10,8 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Publishes for each command {@code run SECONDS}, in batches that must each reach all subscribers before the next begins.
- * Its arguments are a {@link Subject} and a folder.
+ * Publishes for each command {@code run SECONDS}, in batches that must each reach all subscribers before the next
+ * begins. Its arguments are a {@link Subject} and a folder.
  */
 final class TopicFork implements ParentJvm.CommandHandler {
     static final String RATE = "rate";

@@ -47,8 +47,8 @@ class PostgresProgramsTest {
     private static final int MAX_FAULT_MILLIS = 8_000;
 
     /**
-     * The simulated outbox table can't be restored atomically with a real database, and twins and schedules need virtual
-     * time.
+     * The simulated outbox table can't be restored atomically with a real database, and twins and schedules need
+     * virtual time.
      */
     private static final Set<Feature> FEATURES =
             EnumSet.complementOf(EnumSet.of(Feature.OUTBOX, Feature.SERIAL, Feature.SCHEDULES));

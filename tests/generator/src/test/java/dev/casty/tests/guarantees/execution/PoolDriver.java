@@ -113,7 +113,8 @@ final class PoolDriver {
         if (order.way() != Way.ASK) {
             return times == 0;
         }
-        return order.reply().state() == Future.State.SUCCESS && !mayBeLost ? times == 1 : times <= 1;
+        boolean isDurable = order.reply().state() == Future.State.SUCCESS && !mayBeLost;
+        return isDurable ? times == 1 : times <= 1;
     }
 
     private Audited expectNone(String subject, List<String> problems) {

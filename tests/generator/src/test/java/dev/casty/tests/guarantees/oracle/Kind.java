@@ -163,7 +163,9 @@ public enum Kind {
     /** A schedule has repeated, reordered or missed a time, run one that it had to skip, or ended. */
     SCHEDULE_MISHANDLED(39),
 
-    /** A pool has exceeded its size, repeated a job, given an ask no or a wrong outcome, or hidden a retried handler. */
+    /**
+     * A pool has exceeded its size, repeated a job, given an ask no or a wrong outcome, or hidden a retried handler.
+     */
     POOL_MISHANDLED(40),
 
     /** A subscriber's events differ from the committed ones, or its subscription has ended without a reason. */

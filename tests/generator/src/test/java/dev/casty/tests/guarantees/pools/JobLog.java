@@ -2,15 +2,15 @@ package dev.casty.tests.guarantees.pools;
 
 import dev.casty.ActorSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Records which jobs the workers of all nodes run. It lives outside the nodes, so it survives crashes. Thread-safe. */
 public final class JobLog {
-    private final Map<ActorSystem, Integer> running = new IdentityHashMap<>();
+    private final Map<ActorSystem, Integer> running = new HashMap<>();
     private final Set<Integer> started = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private int jobs;

@@ -88,7 +88,9 @@ public sealed interface Action {
     /** Sends or asks several jobs of the same length to the pool of a node, without waiting for them. */
     record Jobs(int node, int count, int millis, boolean fails) implements Action {}
 
-    /** Starts a handler that tries to change a durable actor through the pool. The way decides whether it is retried. */
+    /**
+     * Starts a handler that tries to change a durable actor through the pool. The way decides whether it is retried.
+     */
     record Order(int node, Way way) implements Action {}
 
     /** Makes a topic emit events in one commit, without waiting for it. */

@@ -27,7 +27,9 @@ public record Runs(List<Instant> catchingUp, List<Instant> skipping) {
         return times.stream().anyMatch(each -> !each.isBefore(due));
     }
 
-    /** Returns every time up to the last one recorded, from the first one recorded or a given start if that is earlier. */
+    /**
+     * Returns every time up to the last one recorded, from the first one recorded or a given start if that is earlier.
+     */
     public static List<Instant> withoutGaps(List<Instant> times, Instant start) {
         if (times.isEmpty()) {
             return List.of();

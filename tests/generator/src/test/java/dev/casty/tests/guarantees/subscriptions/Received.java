@@ -10,8 +10,8 @@ public record Received(List<Integer> events, List<String> endings) {
     }
 
     /**
-     * Returns what the listener must have received. A subscription may end only if the topic has dropped the next event,
-     * or if the storage has lost commits.
+     * Returns what the listener must have received. A subscription may end only if the topic has dropped the next
+     * event, or if the storage has lost commits.
      */
     public Received expected(List<Integer> published, boolean hasLostCommits) {
         if (endings.isEmpty() || !(hasLostCommits || published.size() - events.size() > Topic.KEEP)) {

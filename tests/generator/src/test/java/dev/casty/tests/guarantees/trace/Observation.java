@@ -281,6 +281,8 @@ public sealed interface Observation {
         SUBSCRIPTION
     }
 
-    /** A property was audited at the end of a run. The expected value follows from the actors' states and their replies. */
+    /**
+     * A property was audited at the end of a run. The expected value follows from the actors' states and their replies.
+     */
     record Audited(Moment at, Aspect aspect, String subject, Object expected, Object actual) implements Observation {}
 }
