@@ -83,7 +83,7 @@ public final class DirectoryLookup implements ActorLocator {
         this.view = view;
         links = context.links();
         roles = new MemberRoles(self, view, links.negotiation());
-        creations = new RemoteCreations(self, directory, registrar, view, links.requests());
+        creations = new RemoteCreations(self, directory, cells, registrar, view, links.requests());
         this.scopes = scopes;
         searches = new ActorLookups<>(context, TIMEOUT_NANOS, this::locate);
     }
@@ -401,12 +401,17 @@ public final class DirectoryLookup implements ActorLocator {
     }
 
     private Resolution register(String name, SpawnRequest request, Peer host, long version) {
+        // An actor that is stopping here must not wait for this node to be gone.
+        boolean canWait = request.spec() == null;
+        if (canWait && cells.isClosed()) {
+            return new Later();
+        }
         var registration = new Registration(name, request.encoded(), host, version, Registration.State.ACTIVE);
         try {
             registrar.create(registration, request.spec());
             return new Found(registration);
         } catch (UnknownTypeException e) {
-            return new Refused(() -> e);
+            return canWait && cells.isClosed() ? new Later() : new Refused(() -> e);
         }
     }
 }

@@ -68,6 +68,11 @@ public final class RegisteredCells implements HostedActors {
         }
     }
 
+    /** Returns whether this node is leaving, so that another will create the actors that it can't. */
+    boolean isClosed() {
+        return events.isStopping();
+    }
+
     /** Returns whether this node has an actor with this name, even a passivated one. */
     boolean has(String name) {
         return cells.containsKey(name);

@@ -23,10 +23,11 @@ import java.util.function.Consumer;
 final class RemoteCreations {
     private static final int CREATED = 1;
     private static final int REFUSED = 2;
-    private static final int NOT_HOME = 3;
+    private static final int LATER = 3;
 
     private final Peer self;
     private final Directory directory;
+    private final RegisteredCells cells;
     private final Registrar registrar;
     private final MembershipView view;
     private final PeerRequests requests;
@@ -35,9 +36,10 @@ final class RemoteCreations {
     private final Set<String> pending = new HashSet<>();
 
     @SuppressWarnings("this-escape") // no request arrives before the node has started
-    RemoteCreations(Peer self, Directory directory, Registrar registrar, MembershipView view, PeerRequests requests) {
+    RemoteCreations(Peer self, Directory directory, RegisteredCells cells, Registrar registrar, MembershipView view, PeerRequests requests) {
         this.self = self;
         this.directory = directory;
+        this.cells = cells;
         this.registrar = registrar;
         this.view = view;
         this.requests = requests;
@@ -82,8 +84,8 @@ final class RemoteCreations {
 
     /** Once this node knows of a newer home, it has handed its entries over, and that home might create a second actor. */
     private Consumer<ByteBuf> answer(Peer from, Registration proposed) {
-        if (!from.equals(view.homeOf(proposed.name())) || !proposed.host().equals(self)) {
-            return out -> out.writeByte(NOT_HOME);
+        if (!from.equals(view.homeOf(proposed.name())) || !proposed.host().equals(self) || cells.isClosed()) {
+            return out -> out.writeByte(LATER);
         }
         var known = directory.find(proposed.name()).orElse(null);
         if (known != null && known.state() == Registration.State.ACTIVE && view.isLive(known.host())) {
@@ -95,7 +97,7 @@ final class RemoteCreations {
             registrar.create(own, null);
             return out -> own.write(out.writeByte(CREATED));
         } catch (UnknownTypeException e) {
-            return out -> FailureCodec.write(out.writeByte(REFUSED), e);
+            return cells.isClosed() ? out -> out.writeByte(LATER) : out -> FailureCodec.write(out.writeByte(REFUSED), e);
         }
     }
 }

@@ -33,6 +33,7 @@ import dev.casty.cluster.routing.ForwardingBudget;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.routing.PendingReactivations;
 import dev.casty.cluster.routing.PendingSpawns;
 import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.routing.RecentTargets;
@@ -187,6 +188,7 @@ final class NodeComponents {
                 watches,
                 this::locate,
                 new RecentTargets(loop, settings.takeoverNanos()),
+                new PendingReactivations(loop),
                 new ForwardingBudget(),
                 settings.takeoverNanos());
         targets = new NamedTargets(context, mode.sharesJournal());

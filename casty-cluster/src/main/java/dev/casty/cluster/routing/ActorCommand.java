@@ -1,6 +1,9 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
+import dev.casty.cluster.OwnerUnavailableException;
+import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
@@ -33,11 +36,11 @@ interface ActorCommand {
         }
     }
 
-    /** Activates the actor. On another node, a watch that ends at once has that effect. */
-    record Activate(NamedTarget target) implements ActorCommand, Watcher {
+    /** Activates the actor, once its shard has an owner. On another node, a watch that ends at once has that effect. */
+    record Activate(NamedTarget target, boolean isStored) implements ActorCommand, Watcher {
         @Override
         public void executeLocally(HostedActor cell) {
-            // The lookup has activated it.
+            target.context.reactivations().onSuccess(); // the lookup has activated it
         }
 
         @Override
@@ -45,17 +48,28 @@ interface ActorCommand {
             var watches = target.context.watches();
             boolean isSent = watches.tryWatch(ItemKind.WATCH, link, address, target, this);
             watches.unwatch(link, address, target, this);
+            if (isSent) {
+                target.context.reactivations().onSuccess();
+            }
             return isSent;
         }
 
         @Override
         public void onNotFound(Supplier<? extends AskException> error) {
+            var failure = error.get();
+            if (failure instanceof OwnerUnavailableException || failure instanceof QuorumUnavailableException) {
+                target.reactivateLater(isStored);
+                return;
+            } else if (failure instanceof ActorStoppedException
+                    && !target.context.links().isClosed()) {
+                return; // it has deleted its state since
+            }
             target.context
                     .local()
                     .warn(
                             Activate.class,
                             target.path() + " was not reactivated after its move, so it has no timers or watches until"
-                                    + " its next message: " + error.get().getMessage());
+                                    + " its next message: " + failure.getMessage());
         }
 
         @Override

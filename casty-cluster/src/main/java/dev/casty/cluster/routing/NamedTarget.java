@@ -180,10 +180,15 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     }
 
     @Override
-    public void reactivate() {
+    public void reactivate(boolean isStored) {
         if (outlivesNode()) {
-            forward(new ActorCommand.Activate(this));
+            forward(new ActorCommand.Activate(this, isStored));
         }
+    }
+
+    @Override
+    public void reactivateLater(boolean isStored) {
+        context.reactivations().add(() -> reactivate(isStored));
     }
 
     /** Returns the exception for a message that can't be sent because this node is closed. */
@@ -260,6 +265,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     /** Bookkeeping must not create an actor that has deleted its state. */
     private static boolean startsKeyedActor(Object element) {
         return switch (element) {
+            case ActorCommand.Activate activation -> !activation.isStored();
             case ActorCommand command ->
                 !(command instanceof ActorCommand.Stop
                         || command instanceof ActorCommand.Unwatch

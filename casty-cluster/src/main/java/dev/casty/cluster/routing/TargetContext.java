@@ -30,6 +30,7 @@ import dev.casty.spi.Addresses;
  * @param watches implements death watch across nodes
  * @param locator locates clustered actors
  * @param recent retains the targets that are in use
+ * @param reactivations activates actors again after an outage
  * @param budget bounds the messages from other nodes that wait in routes
  * @param handoverNanos a time that is sufficient for another node to take over an actor
  */
@@ -49,5 +50,6 @@ public record TargetContext(
         RemoteWatches watches,
         ActorLocator locator,
         RecentTargets recent,
+        PendingReactivations reactivations,
         ForwardingBudget budget,
         long handoverNanos) {}

@@ -30,6 +30,7 @@ final class TestTargets {
                 null,
                 locator,
                 null,
+                new PendingReactivations(loop),
                 new ForwardingBudget(),
                 handoverNanos);
     }

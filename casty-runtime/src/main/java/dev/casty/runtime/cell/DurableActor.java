@@ -449,6 +449,11 @@ public final class DurableActor
         return true;
     }
 
+    @Override
+    public boolean hasState() {
+        return persistence().exists();
+    }
+
     /** Another instance of the application may delete a stored actor. */
     @Override
     public boolean mayHaveEnded() {

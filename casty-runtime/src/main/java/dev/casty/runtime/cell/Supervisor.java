@@ -289,6 +289,12 @@ final class Supervisor {
 
     // ---- failing effects
 
+    /** Returns whether any instance of this cell has subscribed to events. */
+    static boolean hasSubscribed(Cell cell) {
+        var supervisor = ifAny(cell);
+        return supervisor != null && supervisor.eventAttempts != null;
+    }
+
     EventAttempts eventAttempts() {
         if (eventAttempts == null) {
             eventAttempts = new EventAttempts();

@@ -185,12 +185,25 @@ final class UnfinishedWork {
 
     /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */
     static void beforeMove(Cell cell, ForwardingAddress forwarding) {
+        boolean isStored = cell.isDurableAnd(DurableLifecycle::hasState);
         // A failed actor might fail in the same way as soon as it is activated, again and again.
-        Runnable reactivate = cell.is(CellState.RUNNING) ? forwarding::reactivate : null;
+        Runnable reactivate = cell.is(CellState.RUNNING) ? () -> forwarding.reactivate(isStored) : null;
+        if (reactivate == null && isInterruptedSubscriber(cell)) {
+            forwarding.reactivateLater(isStored);
+            reactivate = () -> {};
+        }
         report(cell, cell, Transition.MOVE, "is moving to another node or being replaced", reactivate);
         if (cell.isRunning()) {
             reportCallbacks(cell, "the actor is moving to another node or being replaced");
         }
+    }
+
+    /** Events would never activate such an actor. It has usually lost its shard, or is backing off from a failed event. */
+    private static boolean isInterruptedSubscriber(Cell cell) {
+        return Supervisor.hasSubscribed(cell)
+                && !cell.isStopping()
+                && !cell.is(CellState.PASSIVATING)
+                && !cell.is(CellState.PASSIVATED);
     }
 
     private static void report(

@@ -34,6 +34,9 @@ public interface Dispatcher {
         LockSupport.park(future);
     }
 
+    /** Hints that a task is about to block, so that its worker is replaced within microseconds. Thread-safe. */
+    default void expectBlocking() {}
+
     /** Ends a thread's current or next {@link #park} or {@link #parkInFuture}. */
     void unpark(Thread thread);
 

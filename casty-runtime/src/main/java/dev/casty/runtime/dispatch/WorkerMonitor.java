@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -166,8 +167,15 @@ final class WorkerMonitor implements Runnable {
         starvation.tick();
         slowHandlers.tick();
         rescue.check();
-        if (replaced && pool.hasWork() && sentinel.compareAndSet(false, true)) {
-            Thread.ofVirtual().name(name + "-sentinel").start(this::runSentinel);
+        if (replaced && pool.hasWork()) {
+            startSentinel(pool::hasWork);
+        }
+    }
+
+    /** Starts the sentinel, unless it is running. It exits once it isn't needed, or finds no blocked worker. Thread-safe. */
+    void startSentinel(BooleanSupplier isNeeded) {
+        if (sentinel.compareAndSet(false, true)) {
+            Thread.ofVirtual().name(name + "-sentinel").start(() -> runSentinel(isNeeded));
         }
     }
 
@@ -205,9 +213,9 @@ final class WorkerMonitor implements Runnable {
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // yielding is how the sentinel learns that a carrier is free
-    private void runSentinel() {
+    private void runSentinel(BooleanSupplier isNeeded) {
         try {
-            for (int checks = 0; checks < SENTINEL_CHECKS && pool.hasWork() && !stopped; checks++) {
+            for (int checks = 0; checks < SENTINEL_CHECKS && isNeeded.getAsBoolean() && !stopped; checks++) {
                 if (replaceBlocked()) {
                     checks = 0;
                 }

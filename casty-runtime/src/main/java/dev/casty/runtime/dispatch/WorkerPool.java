@@ -355,6 +355,11 @@ public final class WorkerPool implements Dispatcher {
     }
 
     @Override
+    public void expectBlocking() {
+        monitor.startSentinel(() -> true);
+    }
+
+    @Override
     public void unpark(Thread thread) {
         LockSupport.unpark(thread);
     }

@@ -313,4 +313,9 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     public Object converted(Object content, ActorEndpoint receiver) {
         return ObservedMessage.converted(content, receiver, environment.clock());
     }
+
+    @Override
+    public boolean isStopping() {
+        return environment.shutdown().isStopping();
+    }
 }

@@ -98,4 +98,7 @@ public interface DurableLifecycle {
     void parkRetries(long maxHistoryBytes);
 
     boolean hasParkedRetries();
+
+    /** Whether the journal has a state of the actor other than a tombstone, or is about to. */
+    boolean hasState();
 }

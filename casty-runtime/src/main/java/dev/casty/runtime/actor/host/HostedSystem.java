@@ -91,6 +91,9 @@ public interface HostedSystem extends ActorSystem, EventSource, PoolSystem, Heal
      */
     void stopActors(long drainNanos);
 
+    /** Whether {@link #stopActors} has begun, so that no actor may start. */
+    boolean isStopping();
+
     /** Returns this node's own journal, if it has one. */
     @Nullable
     OpenJournal ownJournal();

@@ -25,6 +25,7 @@ public final class ActorSubscription {
     private static final int MAX_SKIPPED = 1_000;
 
     private final Subscriber subscriber;
+    private final EventAttempts attempts;
     private final String emitter;
     private final List<Class<?>> ignored;
     private EventPosition position;
@@ -36,6 +37,7 @@ public final class ActorSubscription {
 
     public ActorSubscription(Subscriber subscriber, String emitter, EventPosition after, List<Class<?>> ignored) {
         this.subscriber = subscriber;
+        attempts = subscriber.attempts();
         this.emitter = emitter;
         this.ignored = ignored;
         position = after;
@@ -81,6 +83,10 @@ public final class ActorSubscription {
         return subscriber.cell();
     }
 
+    CommitBackoff commits() {
+        return attempts.commits();
+    }
+
     private void fetch() {
         for (int skipped = 0; current == null && !isCanceled; skipped++) {
             if (skipped == MAX_SKIPPED) {
@@ -102,7 +108,7 @@ public final class ActorSubscription {
 
     private void take(Emitted<Object> event) {
         position = event.position();
-        if (!isIgnored(event.event()) && !subscriber.attempts().wasRefused(event)) {
+        if (!isIgnored(event.event()) && !attempts.wasRefused(event)) {
             // As for a follower, a handler for the event's own class takes precedence.
             boolean hasOwnHandler = subscriber.type().handlers().numberOf(event.event()) >= 0;
             offer(new EventInput(this, emitter, position, hasOwnHandler ? event.event() : event));
@@ -120,22 +126,22 @@ public final class ActorSubscription {
 
     private void offer(EventInput input) {
         current = input;
-        var failure = subscriber.attempts().failureOf(input);
-        if (failure == null) {
+        var failure = attempts.failureOf(input);
+        long pause = attempts.commits().pauseNanos(this::nanoTime);
+        if (failure != null) {
+            subscriber.stuckEvents().waiting(this, input, failure);
+            pause = Math.max(pause, failure.retryNanos() - nanoTime());
+        } else if (pause == 0) {
             cell().enqueue(input);
             return;
         }
-        subscriber.stuckEvents().waiting(this, input, failure);
-        retry = cell().environment()
-                .scheduler()
-                .schedule(Math.max(0, failure.retryNanos() - nanoTime()), () -> cell().enqueue(input));
+        retry = cell().environment().scheduler().schedule(pause, () -> cell().enqueue(input));
         if (isCanceled) {
             close(); // another thread may have missed what was just added
         }
     }
 
     void attempted(EventInput input, EventInput.Outcome outcome) {
-        var attempts = subscriber.attempts();
         switch (outcome) {
             case SKIPPED, STASHED -> {}
             case HANDLED -> {
@@ -168,7 +174,7 @@ public final class ActorSubscription {
 
     private void backOff(EventInput input) {
         var policy = RetryPolicy.EXTERNAL.with(RetryPolicy.settingsOf(input.message(), subscriber.type()));
-        subscriber.attempts().failed(input, nanoTime(), count -> policy.backoffNanos(count, subscriber.random()));
+        attempts.failed(input, nanoTime(), count -> policy.backoffNanos(count, subscriber.random()));
         if (!isCanceled) {
             offer(input);
         }

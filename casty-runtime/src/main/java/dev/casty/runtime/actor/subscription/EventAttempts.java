@@ -21,8 +21,14 @@ public final class EventAttempts {
     /** The events whose refusal has replaced the instance, by the emitter's path. */
     private final Map<String, Set<EventPosition>> refusals = new HashMap<>();
 
+    private final CommitBackoff commits = new CommitBackoff();
+
     /** The failed attempts for one event, or for the end of the events. */
     record Failure(String id, int count, long firstNanos, long retryNanos) {}
+
+    CommitBackoff commits() {
+        return commits;
+    }
 
     @Nullable
     Failure failureOf(EventInput input) {

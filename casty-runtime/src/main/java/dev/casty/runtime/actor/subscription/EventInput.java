@@ -114,6 +114,7 @@ public final class EventInput extends Envelope implements Input {
             outcome = Outcome.FAILED;
         }
         Input.super.complete(actor, ending);
+        actor.afterCommit(subscription.commits());
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.CellInspection;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.spi.ActorType;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActorPool implements Target {
     private static final String CLOSED = "the system is closed";
+    private static final long LONG_JOB_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final PoolType<?> type;
     private final ActorSpec<?> spec;
@@ -50,6 +53,9 @@ final class ActorPool implements Target {
     private int starting;
     private int busy;
     private boolean isClosed;
+
+    /** Whether the last job took long enough to have blocked. Only a hint, so it is not synchronized. */
+    private boolean hasLongJobs;
 
     ActorPool(PoolType<?> type, IntSupplier size, Environment environment, Function<ActorSpec<?>, Cell> spawner) {
         this.type = type;
@@ -120,19 +126,31 @@ final class ActorPool implements Target {
         var worker = idle.pollLast();
         if (worker != null && worker.isTerminating()) {
             return () -> release(worker);
+        } else if (worker != null && CellInspection.mailboxSize(worker, false) > 0) {
+            busy++; // with a message of its own, such as a timer's
+            return () -> worker.enqueue(new Barrier(() -> onFree(worker)));
         } else if (worker != null) {
             busy++;
             var job = queue.removeFirst();
-            return () -> {
-                job.handTo(worker);
-                worker.enqueue(new Barrier(() -> onJobDone(worker)));
-            };
+            return () -> run(job, worker);
         } else if (workers < limit && starting < queue.size()) {
             workers++;
             starting++;
             return this::startWorker;
         }
         return null;
+    }
+
+    private void run(Job job, Cell worker) {
+        long start = environment.clock().nanoTime();
+        job.handTo(worker);
+        worker.enqueue(new Barrier(() -> {
+            hasLongJobs = environment.clock().nanoTime() - start > LONG_JOB_NANOS;
+            onFree(worker);
+        }));
+        if (hasLongJobs) {
+            environment.dispatcher().expectBlocking();
+        }
     }
 
     private void startWorker() {
@@ -161,7 +179,7 @@ final class ActorPool implements Target {
         dispatch();
     }
 
-    private void onJobDone(Cell worker) {
+    private void onFree(Cell worker) {
         synchronized (this) {
             busy--;
             idle.addLast(worker);

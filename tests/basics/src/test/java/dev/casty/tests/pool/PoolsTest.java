@@ -52,6 +52,20 @@ class PoolsTest {
     }
 
     @Test
+    void aWorkerWithAMessageOfItsOwnIsNotFree() {
+        simulate(sim -> {
+            pool(sim).perform(ctx -> {
+                ctx.schedule(ofMillis(1), new WorkerOp.Perform(own -> Sleeper.sleep(own, ofSeconds(4))));
+                return 0;
+            });
+            sim.advance(ofMillis(10));
+
+            assertThat(pool(sim).perform(ctx -> 7)).isEqualTo(7);
+            assertThat(sim.now()).isLessThan(ofSeconds(1));
+        });
+    }
+
+    @Test
     void aRetriedHandlerChangesNothingThroughABusyPool() {
         simulate(sim -> {
             occupy(sim, Worker.SIZE, ofSeconds(1));

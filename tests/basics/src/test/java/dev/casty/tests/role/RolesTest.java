@@ -179,6 +179,23 @@ class RolesTest {
         });
     }
 
+    @Test
+    void aNodeThatIsLeavingLeavesNewActorsToTheOthers() {
+        simulate(Storage.REPLICAS, 4, scene -> {
+            scene.join(Set.of("gpu"));
+            scene.join(Set.of("gpu"));
+            var replies = new ArrayList<CompletableFuture<Integer>>();
+
+            var unused = scene.cluster.leaveAsync(GPU);
+            for (int i = 0; i < 100; i++) {
+                replies.add(RendererRef.of(scene.client(), "scene-" + i).askAsync(new RendererOp.Render()));
+                scene.cluster.advance(Duration.ofNanos(100_000));
+            }
+
+            assertThat(replies.stream().map(scene.cluster::await)).isSubsetOf(GPU, SECOND_GPU);
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"REPLICAS", "SHARED"})
     void aClientHasNothingToHandOver(Storage storage) {

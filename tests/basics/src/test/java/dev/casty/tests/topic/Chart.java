@@ -51,6 +51,11 @@ final class Chart {
     }
 
     @On
+    void delete(ChartContext ctx) {
+        ctx.deleteState();
+    }
+
+    @On
     void fail() {
         prices.clear();
         throw new IllegalStateException("an unrelated failure");

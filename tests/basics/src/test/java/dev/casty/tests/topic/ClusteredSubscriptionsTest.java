@@ -12,11 +12,14 @@ import dev.casty.depth.Seeds;
 import dev.casty.stream.EventPosition;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.fixtures.Storage;
+import dev.casty.tests.patience.SimulatedClusters;
 import dev.casty.tests.shared.Figures;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusteredSubscriptionsTest {
     private static final int CHARTS = 6;
@@ -71,6 +74,52 @@ class ClusteredSubscriptionsTest {
         for (int cents : charts(node).getFirst().prices()) {
             reader.expect(new Ticker.Price(cents));
         }
+    }
+
+    private static double readers(ClusterSimulation cluster) {
+        return SimulatedClusters.nodes(cluster).stream()
+                .mapToDouble(each -> Figures.sum(each, "casty.event.readers"))
+                .sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 90})
+    void subscribersResumeAfterAnOutageOfTheDatabase(int seconds) {
+        Seeds.forEach(
+                Depth.scaled(8),
+                seed -> ClusterSimulation.runWithSharedJournal(seed, 3, cluster -> {
+                    TickerRef.of(cluster.node(0), "eur").publish(cluster.chance().upTo(1));
+                    charts(cluster.node(0)).forEach(ChartRef::prices);
+                    cluster.advance(ofSeconds(1));
+
+                    cluster.stopJournal(true);
+                    cluster.advance(ofSeconds(seconds));
+                    cluster.stopJournal(false);
+                    cluster.advance(ofSeconds(30));
+
+                    assertThat(readers(cluster)).isEqualTo(CHARTS);
+                }));
+    }
+
+    @Test
+    void theEndOfAPartitionResumesSubscribersExceptDeletedOnes() {
+        Seeds.forEach(
+                Depth.scaled(8),
+                seed -> ClusterSimulation.run(seed, 3, cluster -> {
+                    var charts = charts(cluster.node(0));
+                    TickerRef.of(cluster.node(0), "eur").publish(1);
+                    charts.forEach(ChartRef::prices);
+                    cluster.advance(ofSeconds(1));
+                    cluster.isolate(2);
+                    cluster.advance(ofSeconds(30));
+                    charts.subList(0, CHARTS / 2).forEach(ChartRef::delete);
+
+                    cluster.heal();
+                    cluster.advance(ofSeconds(40));
+
+                    assertThat(readers(cluster)).isEqualTo(CHARTS / 2);
+                    assertThat(ChartRef.all(cluster.node(0))).hasSize(CHARTS / 2);
+                }));
     }
 
     @ParameterizedTest

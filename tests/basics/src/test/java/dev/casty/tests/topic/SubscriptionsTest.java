@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.Cancellable;
+import dev.casty.SystemEvent;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.EventPosition;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.puppet.Recorder;
 import dev.casty.tests.shared.CounterRef;
 import dev.casty.tests.shared.Figures;
 import java.time.Duration;
@@ -145,6 +147,24 @@ class SubscriptionsTest {
 
             assertThat(scene.script.prices).endsWith(1, 1, 2);
             assertThat(scene.sim.system().health().reasons()).isEmpty();
+        });
+    }
+
+    @Test
+    void anEventWhoseCommitFailsIsRetriedWithABackoff() {
+        simulate(scene -> {
+            scene.publish(2);
+            var restarts = new Recorder(scene.sim.system());
+            scene.sim.fillDisk(true);
+            var chart = ChartRef.of(scene.sim.system(), "a");
+            chart.send().prices();
+            scene.sim.advance(ofSeconds(100));
+            assertThat(restarts.of(SystemEvent.ActorRestarted.class)).hasSizeBetween(3, 20);
+
+            scene.sim.fillDisk(false);
+            scene.sim.advance(ofSeconds(40));
+
+            assertThat(chart.prices()).containsExactly(1, 2);
         });
     }
 
