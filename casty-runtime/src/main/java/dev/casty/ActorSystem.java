@@ -320,9 +320,9 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
-         * Overrides the times of a {@link dev.casty.schedule.Schedule}. {@link Cron#NEVER} pauses it, and the times that
-         * it misses meanwhile count like those of any downtime. The system logs a warning at startup if it finds no
-         * schedule with that name.
+         * Overrides the times of a {@link dev.casty.schedule.Schedule}. {@link Cron#NEVER} pauses it, and the times
+         * that it misses meanwhile count like those of any downtime. The system logs a warning at startup if it finds
+         * no schedule with that name.
          */
         public Builder schedule(String name, Cron cron) {
             schedules.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(cron, "cron"));

@@ -81,8 +81,8 @@ public @interface Actor {
 
     /**
      * The role that a cluster node needs in order to host this class, such as {@code "gpu"}: up to 63 ASCII letters,
-     * digits, dots, underscores and hyphens. A node that declares no roles has only {@code "main"}, and a single process
-     * has every role.
+     * digits, dots, underscores and hyphens. A node that declares no roles has only {@code "main"}, and a single
+     * process has every role.
      *
      * <p>A class with another role than {@code "main"} must not be {@link Durable}, and its messages, replies and
      * constructor arguments must be serializable.

@@ -38,8 +38,8 @@ public final class Cron {
     /**
      * Parses an expression.
      *
-     * @throws IllegalArgumentException if it is malformed, or matches no date. For the six or seven fields of Spring and
-     *     Quartz, the message has the corrected expression
+     * @throws IllegalArgumentException if it is malformed, or matches no date. For the six or seven fields of Spring
+     *     and Quartz, the message has the corrected expression
      */
     public static Cron parse(String expression, ZoneId zone) {
         var pattern = CronParser.parse(Objects.requireNonNull(expression, "expression"));

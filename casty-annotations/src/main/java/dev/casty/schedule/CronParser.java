@@ -114,7 +114,10 @@ final class CronParser {
 
     // ---- other dialects
 
-    /** Spring and Quartz begin with the second. Quartz and AWS may end with the year, and count weekdays from Sunday as 1. */
+    /**
+     * Spring and Quartz begin with the second. Quartz and AWS may end with the year, and count weekdays from Sunday as
+     * 1.
+     */
     private static String correction(List<String> fields) {
         if (fields.size() != FIELDS + 1 && fields.size() != FIELDS + 2) {
             return "";

@@ -21,9 +21,9 @@ import java.lang.annotation.Target;
  * <p>The class must be {@link dev.casty.annotation.Keyed} without key parts. The handler's message must be a record, or
  * an operation, with no component or with one {@link java.time.Instant}, which gets the scheduled time.
  *
- * <p>A run that fails is retried until it succeeds or refuses, so its asks may only read. A durable handler commits each
- * run once, whereas a non-durable one may run again after a crash. The schedule's progress is stored, so a system that
- * has no journal fails to start.
+ * <p>A run that fails is retried until it succeeds or refuses, so its asks may only read. A durable handler commits
+ * each run once, whereas a non-durable one may run again after a crash. The schedule's progress is stored, so a system
+ * that has no journal fails to start.
  *
  * @since 0.1.0
  */

@@ -335,8 +335,8 @@ public record ClusterConfig(
     /**
      * Returns the roles of this node, which decide what it hosts: only {@code "main"} by default, and none for a
      * {@linkplain Builder#client client}. The cluster places an actor only on a node with its class's
-     * {@linkplain dev.casty.annotation.Actor#role role}. All stored state, founders and singletons are on the nodes with
-     * {@code "main"}.
+     * {@linkplain dev.casty.annotation.Actor#role role}. All stored state, founders and singletons are on the nodes
+     * with {@code "main"}.
      */
     public Set<String> roles() {
         return ExtraSettings.of(provisions).roles();
@@ -640,8 +640,8 @@ public record ClusterConfig(
         }
 
         /**
-         * See {@link ClusterConfig#roles}. A node without {@code "main"} must not be a founder, or have a journal of its
-         * own. Roles can be used once every node runs a version of Casty that has them.
+         * See {@link ClusterConfig#roles}. A node without {@code "main"} must not be a founder, or have a journal of
+         * its own. Roles can be used once every node runs a version of Casty that has them.
          *
          * @param changed 1 to 100 names, each of up to 63 letters, digits, dots, hyphens and underscores
          * @throws IllegalArgumentException for any other names

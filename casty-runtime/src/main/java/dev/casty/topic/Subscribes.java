@@ -20,9 +20,9 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The subscriber gets every event after the position, once and in order, or else {@link SubscriptionEnded}. A
- * subscription lives as long as a timer would: it ends when it is canceled, and when the actor restarts, stops or moves.
- * A durable actor that stores the position, and subscribes from it in {@code @OnStart}, therefore applies each event
- * exactly once.
+ * subscription lives as long as a timer would: it ends when it is canceled, and when the actor restarts, stops or
+ * moves. A durable actor that stores the position, and subscribes from it in {@code @OnStart}, therefore applies each
+ * event exactly once.
  *
  * <p>For each event class, the actor must have a handler for that class or for {@code Emitted<E>}, or list it in
  * {@link dev.casty.annotation.Ignores}. An event whose handler fails is offered again after a backoff, so the handler's

@@ -34,8 +34,8 @@ import org.springframework.util.unit.DataSize;
  * @param propagateMdc Whether a handler gets the logging context (MDC) of the message's sender, on any node.
  * @param limits Numbers that replace those of the Limit annotations, by the name of the limit. Each entry may set
  *     concurrent, starts and per.
- * @param schedules Times that replace those of the Schedule annotations, by the name of the schedule. Each entry may set
- *     cron and zone. A cron of "-" pauses the schedule.
+ * @param schedules Times that replace those of the Schedule annotations, by the name of the schedule. Each entry may
+ *     set cron and zone. A cron of "-" pauses the schedule.
  * @param pools Sizes that replace those of the Pool annotations, by the name of the pool. Each entry may set size.
  */
 @ConfigurationProperties("casty")

@@ -27,7 +27,9 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** Tests {@code casty.schedules.*}. The actor is compiled separately, because every system that can see it starts it. */
+/**
+ * Tests {@code casty.schedules.*}. The actor is compiled separately, because every system that can see it starts it.
+ */
 @Slow
 @ExtendWith(OutputCaptureExtension.class)
 class SchedulePropertiesTest {

@@ -36,7 +36,13 @@ final class RemoteCreations {
     private final Set<String> pending = new HashSet<>();
 
     @SuppressWarnings("this-escape") // no request arrives before the node has started
-    RemoteCreations(Peer self, Directory directory, RegisteredCells cells, Registrar registrar, MembershipView view, PeerRequests requests) {
+    RemoteCreations(
+            Peer self,
+            Directory directory,
+            RegisteredCells cells,
+            Registrar registrar,
+            MembershipView view,
+            PeerRequests requests) {
         this.self = self;
         this.directory = directory;
         this.cells = cells;
@@ -82,7 +88,9 @@ final class RemoteCreations {
 
     // ---- on the host
 
-    /** Once this node knows of a newer home, it has handed its entries over, and that home might create a second actor. */
+    /**
+     * Once this node knows of a newer home, it has handed its entries over, and that home might create a second actor.
+     */
     private Consumer<ByteBuf> answer(Peer from, Registration proposed) {
         if (!from.equals(view.homeOf(proposed.name())) || !proposed.host().equals(self) || cells.isClosed()) {
             return out -> out.writeByte(LATER);
@@ -97,7 +105,9 @@ final class RemoteCreations {
             registrar.create(own, null);
             return out -> own.write(out.writeByte(CREATED));
         } catch (UnknownTypeException e) {
-            return cells.isClosed() ? out -> out.writeByte(LATER) : out -> FailureCodec.write(out.writeByte(REFUSED), e);
+            return cells.isClosed()
+                    ? out -> out.writeByte(LATER)
+                    : out -> FailureCodec.write(out.writeByte(REFUSED), e);
         }
     }
 }

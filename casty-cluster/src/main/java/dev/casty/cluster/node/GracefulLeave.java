@@ -179,7 +179,10 @@ final class GracefulLeave {
                 List.of("its event loop is stalled, so it may still have replicas or a vote that is needed"));
     }
 
-    /** Returns whether no node is left to take over the shards. Their actors then resume from the journals at the next start. */
+    /**
+     * Returns whether no node is left to take over the shards. Their actors then resume from the journals at the next
+     * start.
+     */
     private boolean hasNoSuccessor() {
         return isAlone() || wiring.roles.isOnlyMain();
     }

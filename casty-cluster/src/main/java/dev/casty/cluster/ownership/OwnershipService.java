@@ -74,7 +74,10 @@ public final class OwnershipService {
         check();
     }
 
-    /** Replaces {@link #start} if the journal is stale or the hold permanent: the node takes no shards, but still looks up owners. */
+    /**
+     * Replaces {@link #start} if the journal is stale or the hold permanent: the node takes no shards, but still looks
+     * up owners.
+     */
     public void startWithoutOwning() {
         resolver.leave();
         pollRoster();
@@ -197,7 +200,9 @@ public final class OwnershipService {
         }
     }
 
-    /** This node reads the roster only once per lease, so a failure may mean that it knows none of the current owners. */
+    /**
+     * This node reads the roster only once per lease, so a failure may mean that it knows none of the current owners.
+     */
     private void findElsewhere(Shard shard, Consumer<ShardOwner> callback) {
         resolver.find(shard, owner -> {
             if (owner instanceof ShardOwner.Unavailable) {

@@ -115,7 +115,10 @@ public final class ShardServices implements ResidentActors {
         return owners;
     }
 
-    /** Acquires the lease, and starts to take shards and to run singletons. Without the role {@code main}, it only finds owners. */
+    /**
+     * Acquires the lease, and starts to take shards and to run singletons. Without the role {@code main}, it only finds
+     * owners.
+     */
     public void startOwning(OwnershipService owners) {
         if (context.hold().isPermanent()) {
             owners.startWithoutOwning();

@@ -62,7 +62,10 @@ public final class PeerStorages {
         return peer != null && (peer.equals(self) || view.isLive(peer)) ? peer : null;
     }
 
-    /** Returns whether a peer can own shards, hold replicas and vote: it is alive, has the role {@code main}, and its journal is not stale. */
+    /**
+     * Returns whether a peer can own shards, hold replicas and vote: it is alive, has the role {@code main}, and its
+     * journal is not stale.
+     */
     public boolean isActive(long storageId) {
         var peer = livePeer(storageId);
         var announcement = peer == null ? null : announcements.get(peer);

@@ -12,7 +12,9 @@ import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.type.TypeShape;
 import java.util.Optional;
 
-/** Writes an actor's role and schedules, and the {@code subscribe} methods of its context. Adds nothing to other actors. */
+/**
+ * Writes an actor's role and schedules, and the {@code subscribe} methods of its context. Adds nothing to other actors.
+ */
 final class HostingWriter {
     private static final ClassName SCHEDULE_TYPE = ClassName.get("dev.casty.spi", "ScheduleType");
     private static final ClassName POSITION = ClassName.get("dev.casty.stream", "EventPosition");

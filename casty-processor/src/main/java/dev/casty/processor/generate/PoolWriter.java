@@ -18,8 +18,8 @@ import java.util.Set;
 import javax.lang.model.element.Modifier;
 
 /**
- * Generates the class through which callers use a pool. It has the methods of the actor's ref, but is not a ref, so that
- * watching, storing and delivering to a pool don't compile.
+ * Generates the class through which callers use a pool. It has the methods of the actor's ref, but is not a ref, so
+ * that watching, storing and delivering to a pool don't compile.
  */
 final class PoolWriter {
     private static final ClassName POOL_TYPE = ClassName.get("dev.casty.spi", "PoolType");

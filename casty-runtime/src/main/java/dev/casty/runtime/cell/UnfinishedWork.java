@@ -198,7 +198,9 @@ final class UnfinishedWork {
         }
     }
 
-    /** Events would never activate such an actor. It has usually lost its shard, or is backing off from a failed event. */
+    /**
+     * Events would never activate such an actor. It has usually lost its shard, or is backing off from a failed event.
+     */
     private static boolean isInterruptedSubscriber(Cell cell) {
         return Supervisor.hasSubscribed(cell)
                 && !cell.isStopping()

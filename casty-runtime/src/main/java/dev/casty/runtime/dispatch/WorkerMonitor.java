@@ -172,7 +172,10 @@ final class WorkerMonitor implements Runnable {
         }
     }
 
-    /** Starts the sentinel, unless it is running. It exits once it isn't needed, or finds no blocked worker. Thread-safe. */
+    /**
+     * Starts the sentinel, unless it is running. It exits once it isn't needed, or finds no blocked worker.
+     * Thread-safe.
+     */
     void startSentinel(BooleanSupplier isNeeded) {
         if (sentinel.compareAndSet(false, true)) {
             Thread.ofVirtual().name(name + "-sentinel").start(() -> runSentinel(isNeeded));

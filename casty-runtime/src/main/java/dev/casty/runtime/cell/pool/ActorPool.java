@@ -164,7 +164,9 @@ final class ActorPool implements Target {
         worker.enqueue(new Barrier(() -> onStarted(worker)));
     }
 
-    /** A worker that can't start takes one job with it, whose sender learns the cause. That also bounds the attempts. */
+    /**
+     * A worker that can't start takes one job with it, whose sender learns the cause. That also bounds the attempts.
+     */
     private void onStarted(Cell worker) {
         Job failed;
         synchronized (this) {

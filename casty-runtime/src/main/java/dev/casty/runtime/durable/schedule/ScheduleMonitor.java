@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's watch on one schedule. It tells the schedule's actor to check, which starts a new schedule and applies a
- * changed expression, and keeps the answer for meters and health. It asks again just after each scheduled time, and with
- * a backoff while a run is open or the actor doesn't answer. Thread-safe.
+ * changed expression, and keeps the answer for meters and health. It asks again just after each scheduled time, and
+ * with a backoff while a run is open or the actor doesn't answer. Thread-safe.
  */
 final class ScheduleMonitor {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
@@ -71,8 +71,7 @@ final class ScheduleMonitor {
             failure = null;
         } else if (cause != null) {
             failure = Health.Reason.warning(
-                    "the schedule " + name + " can't be checked, so its runs may be waiting: "
-                            + explain(cause),
+                    "the schedule " + name + " can't be checked, so its runs may be waiting: " + explain(cause),
                     failure == null ? now() : failure.since());
         }
         timer = platform.scheduler().schedule(pauseNanos(answer), this::check);

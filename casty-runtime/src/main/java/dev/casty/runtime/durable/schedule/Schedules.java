@@ -90,7 +90,9 @@ public final class Schedules {
                         + " are " + declared.names());
     }
 
-    /** Makes each schedule's actor check now. After a node has left, that actor may be on one with another expression. */
+    /**
+     * Makes each schedule's actor check now. After a node has left, that actor may be on one with another expression.
+     */
     public void check() {
         if (gate.isOpen()) {
             monitors.values().forEach(ScheduleMonitor::check);
