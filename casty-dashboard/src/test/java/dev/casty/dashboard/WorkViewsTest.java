@@ -73,11 +73,16 @@ class WorkViewsTest {
         await().atMost(Workshop.TIMEOUT).untilAsserted(() -> {
             var status = workshop.system.inspector().schedules().getFirst();
             var expected = Map.<String, Object>of(
-                    "name", "cleanup",
-                    "cron", "30 2 * * * in Europe/Berlin",
-                    "last", status.last().orElseThrow().toEpochMilli(),
-                    "next", status.cron().next(status.last().orElseThrow()).toEpochMilli(),
-                    "running", false);
+                    "name",
+                    "cleanup",
+                    "cron",
+                    "30 2 * * * in Europe/Berlin",
+                    "last",
+                    status.last().orElseThrow().toEpochMilli(),
+                    "next",
+                    status.cron().next(status.last().orElseThrow()).toEpochMilli(),
+                    "running",
+                    false);
 
             assertThat(field(dashboard, "overview", "schedules")).isEqualTo(List.of(expected));
         });

@@ -63,7 +63,8 @@ class WorkMetersTest {
 
     @Test
     void theNodesAreCountedByRole() {
-        try (var cluster = DevelopmentCluster.start(2, each -> each.roles("main", "gpu").suspicionMultiplier(50));
+        try (var cluster = DevelopmentCluster.start(
+                        2, each -> each.roles("main", "gpu").suspicionMultiplier(50));
                 var metrics = new CastyMetrics(cluster.node(0))) {
             metrics.bindTo(registry);
 

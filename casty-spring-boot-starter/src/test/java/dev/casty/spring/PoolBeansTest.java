@@ -36,9 +36,9 @@ class PoolBeansTest {
 
     @Test
     void aPoolThatNoBeanUsesIsNotCreated() {
-        contexts.run(context ->
-                assertThat(context.getBean(ActorSystem.class).inspector().pools())
-                        .isEmpty());
+        contexts.run(context -> assertThat(
+                        context.getBean(ActorSystem.class).inspector().pools())
+                .isEmpty());
     }
 
     @Test

@@ -55,7 +55,8 @@ class CronClockChangeTest {
 
     @Test
     void nextAgreesWithTheOracleAtEveryClockChangeOfAYearInAllZones() {
-        var zones = ZoneId.getAvailableZoneIds().stream().sorted().map(ZoneId::of).toList();
+        var zones =
+                ZoneId.getAvailableZoneIds().stream().sorted().map(ZoneId::of).toList();
         int changes = 0;
         long comparisons = 0;
         for (var zone : zones) {

@@ -62,17 +62,20 @@ class CrashTest {
         isUploading.set(false);
         int uploads = uploader.get();
 
-        eventually().untilAsserted(() -> assertThat(new String(get(""), UTF_8))
-                .isEqualTo("0 pending, " + uploads + " rendered\n"));
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(new String(get(""), UTF_8)).isEqualTo("0 pending, " + uploads + " rendered\n"));
         for (int i = 0; i < uploads; i++) {
             Photos.assertIsThumbnailOf(i, get("/photos/" + Photos.name(i)));
         }
-        var watched = IntStream.range(watchedFrom, uploads).mapToObj(Photos::name).toList();
-        eventually().untilAsserted(() -> assertThat(progress)
-                .filteredOn(line -> line.startsWith("data: rendered "))
-                .map(line -> line.split(" ", -1)[2])
-                .doesNotHaveDuplicates()
-                .containsAll(watched));
+        var watched =
+                IntStream.range(watchedFrom, uploads).mapToObj(Photos::name).toList();
+        eventually()
+                .untilAsserted(() -> assertThat(progress)
+                        .filteredOn(line -> line.startsWith("data: rendered "))
+                        .map(line -> line.split(" ", -1)[2])
+                        .doesNotHaveDuplicates()
+                        .containsAll(watched));
         System.out.println(uploads + " uploads have one thumbnail each");
     }
 
@@ -108,7 +111,8 @@ class CrashTest {
             var upload = request("/photos/" + Photos.name(number))
                     .PUT(BodyPublishers.ofByteArray(Photos.image(number)))
                     .build();
-            eventually().until(() -> HTTP.send(upload, BodyHandlers.discarding()).statusCode() == 202);
+            eventually()
+                    .until(() -> HTTP.send(upload, BodyHandlers.discarding()).statusCode() == 202);
             acknowledged.incrementAndGet();
         }
         return acknowledged.get();

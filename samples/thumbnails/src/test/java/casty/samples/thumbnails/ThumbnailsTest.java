@@ -23,13 +23,15 @@ class ThumbnailsTest {
 
     @Test
     void eachUploadIsRenderedOnceAlthoughNodesCrash() {
-        Seeds.forEach(Depth.of(1, 3, 100), seed -> ClusterSimulation.run(seed, 3, cluster -> {
-            try {
-                uploadThroughCrashes(cluster);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }));
+        Seeds.forEach(
+                Depth.of(1, 3, 100),
+                seed -> ClusterSimulation.run(seed, 3, cluster -> {
+                    try {
+                        uploadThroughCrashes(cluster);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }));
     }
 
     private static void uploadThroughCrashes(ClusterSimulation cluster) throws IOException {

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 class ScheduleMonitorTest {
     @Test
     void theFailureOfAnOlderNodeAsksForAnUpgrade() {
-        var failure = new IllegalStateException("quorum-3:/casty.schedule-nightly can't be created on node-1:7002: there"
-                + " is no actor class casty.Schedule on this node: deploy the application that contains it here too");
+        var failure = new IllegalStateException(
+                "quorum-3:/casty.schedule-nightly can't be created on node-1:7002: there is no actor class"
+                        + " casty.Schedule on this node: deploy the application that contains it here too");
 
         assertThat(ScheduleMonitor.explain(failure))
                 .endsWith("on node-1:7002, whose version of Casty has no schedules. Upgrade that node");

@@ -28,7 +28,9 @@ final class Foreman {
     @On
     void order(boolean fails, ForemanContext ctx) {
         orders++;
-        WorkerPool.of(ctx).send().perform(worker -> CounterRef.of(worker, "orders").add());
+        WorkerPool.of(ctx)
+                .send()
+                .perform(worker -> CounterRef.of(worker, "orders").add());
         if (fails) {
             throw new IllegalStateException("failed after the send");
         }

@@ -25,7 +25,8 @@ class PoolsTest {
     private static void simulate(Consumer<Simulation> test) {
         Seeds.forEach(
                 8,
-                seed -> Simulation.run(seed, new MemoryJournal(), sim -> test.accept(sim.provide(Worker.Setup.class, () -> {}))));
+                seed -> Simulation.run(
+                        seed, new MemoryJournal(), sim -> test.accept(sim.provide(Worker.Setup.class, () -> {}))));
     }
 
     private static WorkerPool pool(Simulation sim) {

@@ -9,7 +9,6 @@ import dev.casty.annotation.Provided;
 @Actor(methods = true, role = "gpu")
 @Keyed("renderer")
 final class Renderer {
-    
 
     private final Host host;
 

@@ -53,7 +53,8 @@ class RoleRestrictionsTest {
 
             assertThatThrownBy(() -> node.actor("one", spec.scope(ClusterScope.singleton())))
                     .hasMessageContaining("singletons run on the nodes with the role main");
-            assertThatThrownBy(() -> node.actor("here", spec.scope(ClusterScope.cluster().onThisNode())))
+            assertThatThrownBy(() ->
+                            node.actor("here", spec.scope(ClusterScope.cluster().onThisNode())))
                     .hasMessageContaining("needs the role gpu");
         });
     }
@@ -64,8 +65,10 @@ class RoleRestrictionsTest {
                 Depth.scaled(20),
                 seed -> ClusterSimulation.run(seed, 3, cluster -> {
                     var gpus = List.of(cluster.join(Set.of("gpu")), cluster.join(Set.of("gpu")));
-                    eventually(cluster, () -> assertThat(SimulatedClusters.nodes(cluster))
-                            .allMatch(each -> each.members().size() == 5));
+                    eventually(
+                            cluster,
+                            () -> assertThat(SimulatedClusters.nodes(cluster))
+                                    .allMatch(each -> each.members().size() == 5));
 
                     var replies = SimulatedClusters.nodes(cluster).stream()
                             .map(each -> each.actor("encoder", EncoderRef.spec().scope(ClusterScope.cluster()))
@@ -75,7 +78,9 @@ class RoleRestrictionsTest {
 
                     assertThat(receipts).extracting(Encoder.Receipt::number).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
                     assertThat(receipts.getFirst().node())
-                            .isIn(gpus.stream().map(each -> cluster.node(each).name()).toList());
+                            .isIn(gpus.stream()
+                                    .map(each -> cluster.node(each).name())
+                                    .toList());
                 }));
     }
 
@@ -93,7 +98,8 @@ class RoleRestrictionsTest {
                         cluster.kill(client);
                         cluster.restart(client);
                     })
-                    .hasMessageContainingAll("as a client", cluster.node(2).address().toString());
+                    .hasMessageContainingAll(
+                            "as a client", cluster.node(2).address().toString());
         });
     }
 }

@@ -57,7 +57,9 @@ class RolesTest {
             if (!roles.isEmpty()) {
                 provideHost(number);
             }
-            eventually(cluster, () -> assertThat(cluster.node(number).health().ready()).isTrue());
+            eventually(
+                    cluster,
+                    () -> assertThat(cluster.node(number).health().ready()).isTrue());
             cluster.advance(ofSeconds(2));
         }
 
@@ -117,11 +119,14 @@ class RolesTest {
             assertThat(placed.values()).allMatch(CompletableFuture::isDone);
             placed.forEach((id, reply) -> {
                 if (!reply.isCompletedExceptionally()) {
-                    assertThat(OrderRef.of(scene.client(), id).renderedOn()).singleElement().isIn(GPU, SECOND_GPU);
+                    assertThat(OrderRef.of(scene.client(), id).renderedOn())
+                            .singleElement()
+                            .isIn(GPU, SECOND_GPU);
                 }
             });
             assertThat(OrderRef.of(scene.client(), "last").renderedOn()).isEmpty();
-            assertThat(IntStream.range(0, CLIENT).mapToDouble(scene::shardsOf).sum()).isPositive();
+            assertThat(IntStream.range(0, CLIENT).mapToDouble(scene::shardsOf).sum())
+                    .isPositive();
         });
         scene.assertPlacement();
     }
@@ -169,7 +174,8 @@ class RolesTest {
             assertThat(scene.client().members().stream().map(scene.client()::rolesOf))
                     .containsOnly(Set.of("main"), Set.of("gpu"), Set.of());
             assertThat(Figures.sum(scene.client(), "casty.cluster.role.nodes")).isEqualTo(5);
-            var report = scene.cluster.await(scene.client().inspector().cluster()).orElseThrow();
+            var report =
+                    scene.cluster.await(scene.client().inspector().cluster()).orElseThrow();
             assertThat(report.members()).filteredOn(each -> each.share() > 0).hasSize(CLIENT);
 
             scene.cluster.leave(first);

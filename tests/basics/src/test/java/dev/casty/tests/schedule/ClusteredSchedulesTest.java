@@ -39,7 +39,8 @@ class ClusteredSchedulesTest {
 
         for (int number = 0; number < cluster.size(); number++) {
             advanceToSecond(cluster, 59);
-            cluster.advance(ofSeconds(1).plus(chance.upTo(Duration.ofMillis(40))).minusMillis(10));
+            cluster.advance(
+                    ofSeconds(1).plus(chance.upTo(Duration.ofMillis(40))).minusMillis(10));
             if (chance.sometimes()) {
                 cluster.leave(number);
             } else {
@@ -57,7 +58,8 @@ class ClusteredSchedulesTest {
 
         var times = ChronicleRef.of(cluster.node(0)).times();
         var minutes = Minutes.between(start, now(cluster));
-        assertThat(times.all()).containsAll(minutes.stream().filter(Minutes::isEven).toList());
+        assertThat(times.all())
+                .containsAll(minutes.stream().filter(Minutes::isEven).toList());
         for (var each : List.of(times.all(), times.latest())) {
             assertThat(each).isSorted().doesNotHaveDuplicates().isSubsetOf(minutes);
             assertThat(each.stream().filter(end::isBefore))
@@ -72,6 +74,7 @@ class ClusteredSchedulesTest {
     }
 
     private static void advanceToSecond(ClusterSimulation cluster, int second) {
-        cluster.advance(Duration.ofMillis(Math.floorMod(second * 1_000L - now(cluster).toEpochMilli(), 60_000)));
+        cluster.advance(
+                Duration.ofMillis(Math.floorMod(second * 1_000L - now(cluster).toEpochMilli(), 60_000)));
     }
 }

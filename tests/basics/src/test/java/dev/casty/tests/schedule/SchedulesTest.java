@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.casty.tests.shared.Figures;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.schedule.Cron;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.shared.CounterRef;
+import dev.casty.tests.shared.Figures;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -129,7 +129,8 @@ class SchedulesTest {
 
             assertThat(times(sim).all())
                     .containsExactlyElementsOf(Stream.concat(
-                                    minutes.stream().filter(Minutes::isEven), Minutes.between(change, now(sim)).stream())
+                                    minutes.stream().filter(Minutes::isEven),
+                                    Minutes.between(change, now(sim)).stream())
                             .toList());
         });
     }
@@ -183,7 +184,10 @@ class SchedulesTest {
             sim.restart(); // the open call resumes
             sim.advance(ofMinutes(6));
 
-            assertThat(runs).isSorted().doesNotContain(minutes.get(1)).endsWith(now(sim).truncatedTo(ChronoUnit.MINUTES));
+            assertThat(runs)
+                    .isSorted()
+                    .doesNotContain(minutes.get(1))
+                    .endsWith(now(sim).truncatedTo(ChronoUnit.MINUTES));
             assertThat(figure(sim, "casty.schedule.overdue")).isZero();
         });
     }
@@ -194,7 +198,8 @@ class SchedulesTest {
             var failures = new ArrayList<Throwable>();
             sim.provide(
                     Chore.Work.class,
-                    (time, ctx) -> failures.add(catchThrowable(() -> CounterRef.of(ctx, "runs").add())));
+                    (time, ctx) -> failures.add(
+                            catchThrowable(() -> CounterRef.of(ctx, "runs").add())));
             start(sim, Chore.NAME);
             sim.advance(ofMinutes(1));
 

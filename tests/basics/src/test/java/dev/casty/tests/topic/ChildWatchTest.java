@@ -75,7 +75,9 @@ class ChildWatchTest {
         storage.simulate(Seeds.first(), sim -> {}, cluster -> {
             var listening = new AtomicInteger();
             IntStream.range(0, cluster.size()).forEach(each -> cluster.provide(each, AtomicInteger.class, listening));
-            IntStream.range(0, SENSORS).forEach(each -> ChildWatchTest_SensorRef.of(cluster.node(0), each).enable());
+            IntStream.range(0, SENSORS)
+                    .forEach(each ->
+                            ChildWatchTest_SensorRef.of(cluster.node(0), each).enable());
 
             cluster.leave(2);
             cluster.advance(Duration.ofSeconds(20));

@@ -37,7 +37,8 @@ class ClusteredSubscriptionsTest {
     @ParameterizedTest
     @EnumSource(names = {"REPLICAS", "SHARED"})
     void aSubscribersListEqualsAReadersThroughFailuresAndMoves(Storage storage) {
-        Seeds.forEach(Depth.scaled(40), seed -> storage.simulate(seed, sim -> {}, ClusteredSubscriptionsTest::failAndMove));
+        Seeds.forEach(
+                Depth.scaled(40), seed -> storage.simulate(seed, sim -> {}, ClusteredSubscriptionsTest::failAndMove));
     }
 
     /** Every node goes down once, so the emitter and all subscribers move. */
@@ -67,7 +68,8 @@ class ClusteredSubscriptionsTest {
             ticker.publish(0);
             var expected = upTo(ticker.last());
             assertThat(expected).isNotEmpty();
-            assertThat(charts(node)).allSatisfy(each -> assertThat(each.prices()).isEqualTo(expected));
+            assertThat(charts(node))
+                    .allSatisfy(each -> assertThat(each.prices()).isEqualTo(expected));
         });
         var ticker = TickerRef.of(node, "eur");
         var reader = cluster.follow(ticker.events(EventPosition.START));
@@ -88,7 +90,8 @@ class ClusteredSubscriptionsTest {
         Seeds.forEach(
                 Depth.scaled(8),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, 3, cluster -> {
-                    TickerRef.of(cluster.node(0), "eur").publish(cluster.chance().upTo(1));
+                    TickerRef.of(cluster.node(0), "eur")
+                            .publish(cluster.chance().upTo(1));
                     charts(cluster.node(0)).forEach(ChartRef::prices);
                     cluster.advance(ofSeconds(1));
 

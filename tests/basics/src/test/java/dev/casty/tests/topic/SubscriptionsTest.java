@@ -140,7 +140,10 @@ class SubscriptionsTest {
             scene.publish(2);
             scene.sim.advance(ofMinutes(3));
             assertThat(ids).hasSizeBetween(3, 30).containsOnly(ids.getFirst());
-            assertThat(scene.sim.system().health().reasons()).singleElement().asString().contains("event 1 of");
+            assertThat(scene.sim.system().health().reasons())
+                    .singleElement()
+                    .asString()
+                    .contains("event 1 of");
 
             scene.script.onPrice = (cents, ctx) -> {};
             scene.sim.advance(ofMinutes(10));
@@ -232,8 +235,11 @@ class SubscriptionsTest {
             scene.run(ViewerContext::unstashAll);
 
             int count = scene.script.prices.size();
-            assertThat(scene.script.prices).isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
-            assertThat(scene.script.ends).singleElement().matches(end -> end.position().number() == count);
+            assertThat(scene.script.prices)
+                    .isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
+            assertThat(scene.script.ends)
+                    .singleElement()
+                    .matches(end -> end.position().number() == count);
         });
     }
 
@@ -246,7 +252,9 @@ class SubscriptionsTest {
             scene.sim.advance(ofSeconds(10));
 
             assertThat(scene.script.prices).containsExactly(1, 2);
-            assertThat(scene.script.ends).singleElement().matches(end -> end.cause().isEmpty());
+            assertThat(scene.script.ends)
+                    .singleElement()
+                    .matches(end -> end.cause().isEmpty());
         });
     }
 
@@ -278,7 +286,8 @@ class SubscriptionsTest {
                     chart.prices();
                     sim.advance(ofSeconds(10));
                     int last = TickerRef.of(sim.system(), "eur").last();
-                    assertThat(chart.prices()).isEqualTo(IntStream.rangeClosed(1, last).boxed().toList());
+                    assertThat(chart.prices())
+                            .isEqualTo(IntStream.rangeClosed(1, last).boxed().toList());
                 });
 
         assertThat(commits).isGreaterThan(1);

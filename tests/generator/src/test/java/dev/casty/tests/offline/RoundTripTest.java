@@ -58,7 +58,12 @@ class RoundTripTest {
 
     private static final Checker CHECKER = new Checker(new Selection(
             EnumSet.complementOf(EnumSet.of(
-                    Feature.SHOP, Feature.BANK, Feature.POOLS, Feature.SUBSCRIPTIONS, Feature.SCHEDULES, Feature.SERIAL)),
+                    Feature.SHOP,
+                    Feature.BANK,
+                    Feature.POOLS,
+                    Feature.SUBSCRIPTIONS,
+                    Feature.SCHEDULES,
+                    Feature.SERIAL)),
             Set.of(Fault.CRASH, Fault.RESTART, Fault.EXTERNAL_OUTAGE),
             Selection.ALL.kinds()));
 

@@ -82,7 +82,8 @@ final class PoolDriver {
     private List<String> wrongOutcomes(Trace trace) {
         return submissions.stream()
                 .filter(each -> !isRight(each, trace))
-                .map(each -> each.print() + (log.hasStarted(each.print().job()) ? " ran: " : " never ran: ")
+                .map(each -> each.print()
+                        + (log.hasStarted(each.print().job()) ? " ran: " : " never ran: ")
                         + each.outcome())
                 .toList();
     }

@@ -39,8 +39,8 @@ final class SubscriptionDriver {
 
     void poke(ActorSystem node, Action.Poke action) {
         listeners.add(action.listener());
-        var unused = ListenerRef.of(node, action.listener())
-                .askAsync(new Listener.Poke(action.fails()), Client.ASK_TIMEOUT);
+        var unused =
+                ListenerRef.of(node, action.listener()).askAsync(new Listener.Poke(action.fails()), Client.ASK_TIMEOUT);
     }
 
     /** Must be called when all faults have ended. */
@@ -49,9 +49,11 @@ final class SubscriptionDriver {
         for (int listener : listeners) {
             var published = TopicRef.of(node(), Listener.topicOf(listener)).ask(new Topic.Read(), Client.ASK_TIMEOUT);
             var received = awaitEvents(listener, published);
-            var expected = received.expected(published, !trace.all(Rewound.class).isEmpty());
+            var expected =
+                    received.expected(published, !trace.all(Rewound.class).isEmpty());
             audits.add(new Audited(recorder.now(), Aspect.SUBSCRIPTION, "listener " + listener, expected, received));
-            audits.add(new Counted(recorder.now(), Aspect.SUBSCRIPTION, received.events().size()));
+            audits.add(new Counted(
+                    recorder.now(), Aspect.SUBSCRIPTION, received.events().size()));
         }
         return audits;
     }

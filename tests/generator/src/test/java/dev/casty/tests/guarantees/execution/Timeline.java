@@ -89,7 +89,8 @@ final class Timeline {
             case Action.Publish publish -> drivers.subscriptions().publish(application.node(publish.node()), publish);
             case Action.Poke poke -> drivers.subscriptions().poke(application.node(poke.node()), poke);
             case Action.StartSchedules() -> drivers.schedules().start();
-            case Action.AwaitMinute(int offset) -> advanceTo(now() + drivers.schedules().millisUntil(offset));
+            case Action.AwaitMinute(int offset) ->
+                advanceTo(now() + drivers.schedules().millisUntil(offset));
             case Action.Budget budget -> deployment.memoryBudget(budget.bytes());
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);

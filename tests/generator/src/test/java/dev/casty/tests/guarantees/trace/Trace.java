@@ -28,6 +28,7 @@ public record Trace(Program program, List<Observation> observations, Moment end)
 
     /** Returns a trace with further observations, and the same end. */
     public Trace with(List<Observation> more) {
-        return new Trace(program, Stream.concat(observations.stream(), more.stream()).toList(), end);
+        return new Trace(
+                program, Stream.concat(observations.stream(), more.stream()).toList(), end);
     }
 }
