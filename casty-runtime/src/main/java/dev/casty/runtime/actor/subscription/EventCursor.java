@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One reader's position in the events of an actor. */
 public interface EventCursor {
-    /** What a reader finds at its position. */
+    /** The result of reading at the current position. */
     sealed interface Next {}
 
     /** The next event, which the cursor has moved past. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the subscription's only message until it has been handled or refused. Confined to the actor's thread.
  */
 public final class EventInput extends Envelope implements Input {
-    /** What the latest attempt has come to. */
+    /** The outcome of the latest attempt. */
     enum Outcome {
         /** No handler has run, because the subscription was canceled. */
         SKIPPED,

@@ -4,7 +4,7 @@ import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.spi.ActorType;
 import java.util.random.RandomGenerator;
 
-/** What a subscription needs from its actor. Confined to the actor's thread unless noted. */
+/** The actor that owns a subscription, as the subscription sees it. Confined to the actor's thread unless noted. */
 public interface Subscriber {
     /** Thread-safe. */
     ReceivingCell cell();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the actors of schedules get from the system in which they run. Thread-safe. */
+/** The services that a system provides to the actors of its schedules. Thread-safe. */
 final class ScheduleServices {
     private final DeclaredSchedules declared;
     private final EventBus events;
