@@ -14,11 +14,12 @@ class PauseTest {
     /** The minimum suspicion timeout, which equals the multiplier for up to ten nodes. */
     private static final long SUSPICION = 5 * SECOND;
 
+    /** A node that has lost its mail must first hear of the suspicion, and its refutation then spreads by gossip. */
     @Test
-    void aPauseShorterThanTheSuspicionTimeoutIsTolerated() {
+    void aPauseThatLeavesTimeToRefuteTheSuspicionIsTolerated() {
         Seeds.forEach(SEEDS, seed -> {
             var cluster = cluster(seed);
-            pause(cluster, cluster.random().nextLong(SUSPICION));
+            pause(cluster, cluster.random().nextLong(SUSPICION - SECOND));
             cluster.run(60);
             assertThat(cluster.count(Kind.FAILED)).as("seed " + seed).isZero();
         });
