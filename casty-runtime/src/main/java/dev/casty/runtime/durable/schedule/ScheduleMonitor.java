@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.schedule;
 
 import dev.casty.Cancellable;
 import dev.casty.Health;
+import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.dispatch.Completions;
@@ -79,11 +80,10 @@ final class ScheduleMonitor {
 
     /** A release without schedules advises deploying the missing class, which is not the application's. */
     static String explain(Throwable cause) {
-        var text = String.valueOf(Completions.unwrap(cause).getMessage());
-        int advice = text.indexOf(": there is no actor class " + ScheduleActorType.INSTANCE.stableName());
-        return advice < 0
-                ? text
-                : text.substring(0, advice) + ", whose version of Casty has no schedules. Upgrade that node";
+        var failure = Completions.unwrap(cause);
+        return OutcomeCodec.whereClassIsMissing(failure, ScheduleActorType.INSTANCE.stableName())
+                .map(where -> where + ", whose version of Casty has no schedules. Upgrade that node")
+                .orElse(String.valueOf(failure.getMessage()));
     }
 
     private long pauseNanos(@Nullable ScheduleReport answer) {
