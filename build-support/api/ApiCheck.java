@@ -133,6 +133,9 @@ final class ApiCheck {
     }
 
     private void check(JApiClass type) {
+        if (type.getOldClass().isEmpty()) {
+            return; // japicmp reports the methods that a new class inherits from a library's interface
+        }
         check(type, "", type);
         check(type, " superclass", type.getSuperclass());
         type.getInterfaces().forEach(each -> check(type, " implements " + each.getFullyQualifiedName(), each));
