@@ -13,7 +13,7 @@ public interface CartNode {
     /** Creates empty storage for carts in the database and inside {@code parent}. */
     static Deployment deploy(Subject subject, Database database, Path parent) throws IOException, SQLException {
         var url = database.newSchema() + "&" + DistantDatabase.URL_PARAMETER;
-        if (subject == Subject.PEKKO) {
+        if (subject == Subject.PEKKO || subject == Subject.PEKKO_STATE) {
             PekkoCarts.createTables(url);
         } else if (!subject.hasActors()) {
             SqlCarts.createTable(url);
@@ -28,7 +28,7 @@ public interface CartNode {
             case TRANSACTION, TRANSACTION_INSTANCES, UPSERT ->
                 new SqlCarts(deployment.url(), subject == Subject.UPSERT);
             case CASTY, CASTY_CLUSTER, CASTY_REPLICAS -> new CastyCarts(deployment, node);
-            case PEKKO -> new PekkoCarts(deployment, node);
+            case PEKKO, PEKKO_STATE -> new PekkoCarts(deployment, node);
         };
         started.count(new CartId(Lookup.BY_KEY, "probe"));
         return started;

@@ -57,6 +57,11 @@ final class CartTables {
         return rounds.computeIfAbsent(cell, any -> new ForkResults());
     }
 
+    double rate(Subject subject, CartLoad load) {
+        var rates = of(new Cell(subject, Lookup.BY_KEY, load)).of(CartsFork.RATE);
+        return rates.isEmpty() ? Double.NaN : rates.median();
+    }
+
     String markdown() {
         return loads.isEmpty() ? warmUpTable().toString() : summary() + "\n" + warmUpTable();
     }

@@ -47,6 +47,11 @@ public final class CartsBenchmark {
 
     private record Contestant(Deployment deployment, RunningJvm jvm) {}
 
+    /** Creates a benchmark of the warm-up, and then of throughput and latency under each load. */
+    public CartsBenchmark(CartOptions options) {
+        this(options, options.loads().isEmpty() ? List.of(CartLoad.values()) : options.loads(), CartsFork.MAX_WARM_UP);
+    }
+
     private CartsBenchmark(CartOptions options, List<CartLoad> loads, Duration warmUpLimit) {
         this.options = options;
         this.loads = loads;
@@ -57,18 +62,18 @@ public final class CartsBenchmark {
         tables = new CartTables(subjects, loads);
     }
 
-    /** Measures the warm-up, and then throughput and latency under each load. */
-    public static Section measure(CartOptions options) throws IOException, SQLException, InterruptedException {
-        var loads = options.loads().isEmpty() ? List.of(CartLoad.values()) : options.loads();
-        return new CartsBenchmark(options, loads, CartsFork.MAX_WARM_UP).run();
+    /** Creates a benchmark of only the throughput after a start. */
+    public static CartsBenchmark ofWarmUp(CartOptions options) {
+        return new CartsBenchmark(options, List.of(), Duration.ofSeconds(CartsFork.FIRST_SECONDS.getLast()));
     }
 
-    /** Measures only the throughput after a start. */
-    public static Section measureWarmUp(CartOptions options) throws IOException, SQLException, InterruptedException {
-        return new CartsBenchmark(options, List.of(), Duration.ofSeconds(CartsFork.FIRST_SECONDS.getLast())).run();
+    /** Returns the median calls per second that {@link #measure} has found, or NaN if the measurement failed. */
+    public double rate(Subject subject, CartLoad load) {
+        return tables.rate(subject, load);
     }
 
-    private Section run() throws IOException, SQLException, InterruptedException {
+    /** Runs the benchmark and returns its section of the results page. */
+    public Section measure() throws IOException, SQLException, InterruptedException {
         var folder = Files.createTempDirectory(Files.createDirectories(options.disk()), "casty-carts");
         try (var database = Database.open(options.postgres())) {
             var server = database.describe();

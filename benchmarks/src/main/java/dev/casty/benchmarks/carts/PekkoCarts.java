@@ -4,19 +4,23 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.casty.benchmarks.fork.Database;
 import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.japi.function.Function;
 
 /** The cart service on Pekko Cluster Sharding and Persistence JDBC, configured by {@code pekko-carts.conf}. */
 final class PekkoCarts implements CartNode {
@@ -32,8 +36,10 @@ final class PekkoCarts implements CartNode {
         var system = ActorSystem.create(Behaviors.empty(), "carts", config);
         var cold = config.getConfig("cold-carts").withFallback(config.getConfig("pekko.cluster.sharding"));
         sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(CART, PekkoCart::new));
-        sharding.init(Entity.of(COLD, PekkoCart::new).withSettings(ClusterShardingSettings.fromConfig(cold)));
+        Function<EntityContext<PekkoCart.Command>, Behavior<PekkoCart.Command>> cart =
+                deployment.subject() == Subject.PEKKO_STATE ? PekkoStateCart::new : PekkoCart::new;
+        sharding.init(Entity.of(CART, cart));
+        sharding.init(Entity.of(COLD, cart).withSettings(ClusterShardingSettings.fromConfig(cold)));
         while (!Cluster.get(system).selfMember().status().equals(MemberStatus.up())) {
             Thread.sleep(POLL_MILLIS);
         }

@@ -57,14 +57,14 @@ enum Part {
         var plan = options.plan(this);
         return switch (this) {
             case PAYMENTS -> new PaymentsBenchmark(options.payments()).measure();
-            case CARTS -> CartsBenchmark.measure(options.carts());
+            case CARTS -> new CartsBenchmark(options.carts()).measure();
             case HTTP -> new HttpBenchmark(options.carts()).measure();
             case SCALING -> new ScalingForks(options.quick(), options.carts().postgres()).measure();
             case WORKLOADS -> new Workloads(options.workloads(), options.peers(), plan).measure();
             case DELIVERIES -> new DurableForks(plan, options.disk()).measureDeliveries();
             case SERVICES -> new ServiceForks(plan, options.disk()).measure();
             case REMOTE_ASKS -> new RemoteForks(plan).measureAsks();
-            case WARM_UP -> CartsBenchmark.measureWarmUp(options.carts());
+            case WARM_UP -> CartsBenchmark.ofWarmUp(options.carts()).measure();
             case FAIRNESS -> new FairnessForks(plan).measure();
             case FLAT -> new FlatForks(plan).measure();
             case DURABLE -> new DurableForks(plan, options.disk()).measure();

@@ -45,6 +45,11 @@ final class Workloads {
                 table, results.values().stream().mapToInt(Results::failures).sum());
     }
 
+    /** Returns the median that {@link #measure} has found, or NaN if the measurement failed. */
+    double rate(Workload workload, Peer peer) {
+        return of(workload).median(peer, Measurement.FIGURE);
+    }
+
     private Results<Peer> of(Workload workload) {
         return results.computeIfAbsent(workload, any -> new Results<>(Peer.class));
     }

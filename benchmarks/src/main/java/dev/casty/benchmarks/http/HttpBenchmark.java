@@ -29,7 +29,7 @@ import java.util.Optional;
 /** Starts and warms up each subject's service once, and then alternates between them. A failed subject drops out. */
 public final class HttpBenchmark {
     private static final List<Subject> DEFAULT_SUBJECTS =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(Subject.CASTY_REPLICAS)));
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Subject.PEKKO_STATE, Subject.CASTY_REPLICAS)));
 
     private final CartOptions options;
     private final List<Subject> subjects;

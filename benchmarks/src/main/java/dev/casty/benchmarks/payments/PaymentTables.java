@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.payments;
 
+import dev.casty.benchmarks.fork.Spread;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import dev.casty.benchmarks.subject.Subject;
@@ -32,6 +33,16 @@ final class PaymentTables {
     void addCase(PaymentCase conditions, List<Series> rows) {
         cases.put(conditions, rows);
         System.out.println("\n" + details(Map.of(conditions, rows)));
+    }
+
+    double rate(PaymentCase conditions, Subject subject) {
+        return cases.getOrDefault(conditions, List.of()).stream()
+                .filter(each -> each.contestant().variant().id().equals(subject.id()))
+                .map(each -> each.of(Metric.RATE))
+                .filter(rates -> !rates.isEmpty())
+                .mapToDouble(Spread::median)
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     String markdown() {

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures the payment service. Each {@link Variant} keeps one JVM for the whole run, and warms up once for each kind
@@ -35,6 +37,7 @@ public final class PaymentsBenchmark {
     private final List<Contestant> running = new ArrayList<>();
     private final Findings findings = new Findings();
     private final PaymentTables tables = new PaymentTables();
+    private final Map<Subject, Double> coldStartSeconds = new EnumMap<>(Subject.class);
 
     public PaymentsBenchmark(PaymentOptions options) {
         this.options = options;
@@ -63,6 +66,16 @@ public final class PaymentsBenchmark {
             running.forEach(Contestant::close);
             Folders.delete(folder);
         }
+    }
+
+    /** Returns the median payments per second that {@link #measure} has found, or NaN if the measurement failed. */
+    public double rate(PaymentCase conditions, Subject subject) {
+        return tables.rate(conditions, subject);
+    }
+
+    /** Returns for how long the subject's first load kept the JIT compiler busy, or NaN if it failed. */
+    public double coldStartSeconds(Subject subject) {
+        return coldStartSeconds.getOrDefault(subject, Double.NaN);
     }
 
     /** Records an AOT cache under the first load, and returns the variant that starts from it. */
@@ -110,6 +123,8 @@ public final class PaymentsBenchmark {
         contestant.open(database, 0);
         var startup = Duration.ofNanos(System.nanoTime() - startNanos);
         contestant.warmUp(load, conditions.maxWarmUpSeconds());
+        coldStartSeconds.putIfAbsent(
+                contestant.variant().subject(), (double) contestant.curve(load).seconds());
         tables.addWarmUp(contestant.variant(), contestant.curve(load).cells(contestant.variant(), load, startup));
         if (contestant.leavesWork(load)) {
             contestant.discard();

@@ -34,6 +34,17 @@ public final class RemoteForks {
                 .toList());
     }
 
+    /** Measures only Casty and Pekko, with one ask in flight. */
+    public Section measureSingleAsks() throws InterruptedException {
+        return measure(List.of(RemoteSubject.ARTERY_ONE, RemoteSubject.CASTY_ONE));
+    }
+
+    /** Returns Casty's measured rate with one ask in flight as a multiple of Pekko's, or NaN if either is missing. */
+    public double singleAskRatio() {
+        return results.median(RemoteSubject.CASTY_ONE, RemoteSubject.RATE)
+                / results.median(RemoteSubject.ARTERY_ONE, RemoteSubject.RATE);
+    }
+
     private Section measure(List<RemoteSubject> subjects) throws InterruptedException {
         var headings = new ArrayList<>(List.of("Transport"));
         var rows = new LinkedHashMap<String, List<String>>();

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@link Scaling} once for each number of actors, and formats the results.
+ * Runs {@link Scaling} in new JVMs for each number of actors, and formats the results.
  *
  * @param postgres a JDBC URL, or null for a temporary server
  */
 public record ScalingForks(boolean quick, @Nullable String postgres) {
+    private static final int RUNS = 3;
     private static final List<Integer> SIZES = List.of(10_000, 100_000, 1_000_000);
     private static final List<Integer> QUICK_SIZES = List.of(3_000);
     private static final List<Column> COLUMNS = List.of(
@@ -45,7 +46,9 @@ public record ScalingForks(boolean quick, @Nullable String postgres) {
         int failures = 0;
         for (int actors : quick ? QUICK_SIZES : SIZES) {
             var results = new ForkResults();
-            results.add(run(actors));
+            for (int run = 0; run < (quick ? 1 : RUNS); run++) {
+                results.add(run(actors));
+            }
             table.row(row("%,d".formatted(actors), column -> column.cell(results)));
             failures += results.failed();
         }

@@ -12,7 +12,8 @@ public enum Subject {
     UPSERT("Single upsert", 1),
     CASTY("Casty, one process", 1),
     CASTY_CLUSTER("Casty, three nodes", 3),
-    PEKKO("Pekko, three nodes", 3),
+    PEKKO("Pekko, three nodes, tuned, event-sourced", 3),
+    PEKKO_STATE("Pekko, three nodes, tuned, durable state", 3),
     CASTY_REPLICAS("Casty, three replicas on files", 3);
 
     private final String title;
