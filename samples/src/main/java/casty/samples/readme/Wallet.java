@@ -6,7 +6,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 
 // region wallet
-@Actor(methods = true)
+@Actor(methods = true, refusals = Declined.class)
 @Durable
 @Keyed("wallet")
 final class Wallet {
@@ -17,18 +17,16 @@ final class Wallet {
     @On
     void pay(String to, long cents, WalletContext ctx) {
         if (cents <= 0 || cents > balance) {
-            ctx.refuse(new IllegalArgumentException("can't pay " + cents + " with a balance of " + balance));
-            return;
+            throw new Declined("can't pay " + cents + " with a balance of " + balance);
         }
         balance -= cents;
         ctx.deliverTo(WalletRef.of(ctx, to)).credit(cents);
     }
 
     @On
-    void credit(long cents, WalletContext ctx) {
+    void credit(long cents) {
         if (cents <= 0) {
-            ctx.refuse(new IllegalArgumentException("can't credit " + cents));
-            return;
+            throw new Declined("can't credit " + cents);
         }
         balance = Math.addExact(balance, cents);
     }

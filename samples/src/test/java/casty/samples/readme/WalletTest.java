@@ -2,7 +2,6 @@ package casty.samples.readme;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.Simulation;
@@ -41,7 +40,7 @@ class WalletTest {
 
     private static void assertRefused(ActorSystem system, String owner, long cents, String reason) {
         assertThatThrownBy(() -> WalletRef.of(system, owner).pay("eve", cents))
-                .isInstanceOf(ActorFailedException.class)
-                .hasRootCauseMessage(reason);
+                .isInstanceOf(Declined.class)
+                .hasMessage(reason);
     }
 }

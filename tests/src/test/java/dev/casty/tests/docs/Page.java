@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * {@code <!-- snippet: path#region -->}; see {@link Source}.
  */
 record Page(Path file, List<String> lines, List<Block> blocks) {
-    private static final Pattern MARKER = Pattern.compile("<!-- (snippet|generated|error|diagram): (.+?) -->");
+    private static final Pattern MARKER = Pattern.compile("<!-- (snippet|generated|error|renaming|diagram): (.+?) -->");
 
     /**
      * A fenced block.

@@ -47,6 +47,7 @@ class PagesTest {
             }
             var truth = switch (parts[0]) {
                 case "snippet" -> Source.snippet(parts[1]);
+                case "renaming" -> errorAfterRenaming(parts[1]);
                 case "diagram" -> diagram(parts[1]);
                 default -> error(parts[1]);
             };
@@ -105,6 +106,23 @@ class PagesTest {
                 .map(line -> line.replaceFirst("-jar .* --explain", "-jar casty-processor.jar --explain"))
                 .toList();
         return parts[1].equals("processor") ? firstError(lines) : lines;
+    }
+
+    /** For {@code path old new}, returns what Casty reports if a field in the schema file gets the new name. */
+    private List<String> errorAfterRenaming(String marker) throws IOException {
+        var parts = marker.split(" ");
+        var text = Source.read(parts[0]).text();
+        var schema = "-Acasty.schema=" + Files.createFile(folder.resolve("casty.schema"));
+        compile(text, "with", parts[0], schema, "-Acasty.schema.update=true").requireSuccess();
+        var compiled =
+                compile(text.replaceAll("\\b" + parts[1] + "\\b", parts[2]), "with", parts[0], schema, "-nowarn");
+        assertThat(compiled.succeeded()).as("it compiles").isFalse();
+        var output = compiled.output();
+        return output.substring(output.indexOf("[CASTY-"))
+                .lines()
+                .map(String::stripTrailing)
+                .filter(line -> line.startsWith("[CASTY-") || line.matches(" {4}help: .*| {10}[a-z].*"))
+                .toList();
     }
 
     /** Returns the diagram that the processor prints for a file and its siblings. */
