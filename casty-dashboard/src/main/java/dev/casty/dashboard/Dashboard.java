@@ -135,6 +135,10 @@ public final class Dashboard implements AutoCloseable {
          * @throws IllegalArgumentException if the host can't be resolved, or the certificate or its key can't be read
          */
         public Dashboard start(ActorSystem system) {
+            if (token != null && operators.access().accepts(token)) {
+                LOG.warn("The dashboard's token is also an operator's, so every reader may make repairs. Use different"
+                        + " tokens");
+            }
             var settings = new ServerSettings(host, port, certificate, key, token);
             var pages = DashboardPages.of(system, operators);
             try {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Browser;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -190,6 +191,27 @@ class DashboardTest {
         }
         assertThatThrownBy(() -> Dashboard.builder().token("secret"))
                 .hasMessage("token must have at least 16 characters, but has 6");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway")
+    void aMissingTokenPointsToItsEnvironmentVariable() {
+        assertThatThrownBy(() -> Dashboard.builder().token(null)).hasMessageContaining("environment variable");
+        assertThatThrownBy(() -> Dashboard.builder().operator("ada", null))
+                .hasMessageContaining("environment variable");
+    }
+
+    @Test
+    void aReadTokenThatPermitsRepairsIsReported() {
+        var builder = Dashboard.builder().bind("localhost", 0).token(TOKEN).operator("ada", TOKEN);
+
+        try (var log = new CapturedLog()) {
+            builder.start(shop.system).close();
+
+            assertThat(log.messages())
+                    .anyMatch(each -> each.contains("every reader may make repairs"))
+                    .noneMatch(each -> each.contains(TOKEN));
+        }
     }
 
     @Test

@@ -73,7 +73,7 @@ public interface Operations {
     CompletableFuture<RepairResult> passivate(String path);
 
     /**
-     * Finds the actors with a stored state whose path contains a string, ignoring case. Actors with exactly that name
+     * Finds the actors with a stored state whose path or key contains a string, ignoring case. Actors with exactly that name
      * or path come first, in addition to the limit. A call searches for about half a second, so in a large journal a
      * page may be short or empty although more pages follow.
      *

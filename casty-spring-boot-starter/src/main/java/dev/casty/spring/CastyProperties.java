@@ -184,7 +184,13 @@ record CastyProperties(
             @Nullable Integer upgradeTablesTo,
             @DefaultValue("false") boolean handover,
             @Nullable Integer maxConnections,
-            @DefaultValue("false") boolean outbox) {}
+            @DefaultValue("false") boolean outbox) {
+        /** Omits the URL, which may contain a password. */
+        @Override
+        public String toString() {
+            return "Postgres[enabled=" + enabled + ", schema=" + schema + "]";
+        }
+    }
 
     /**
      * The {@code casty.dashboard.*} properties.

@@ -52,23 +52,32 @@ record UnknownProperties(CastyProperties properties, Environment environment) {
                     .ifPresent(intended -> reject(name, intended));
         }
         // Without environment variables and system properties: Kubernetes, for one, sets CASTY_PORT for a service.
-        var unknown = unbound(new UnboundElementsSourceFilter()).stream()
-                .map(each -> each.getName().toString())
-                .toList();
-        if (unknown.isEmpty()) {
+        var ignored = unbound(new UnboundElementsSourceFilter());
+        if (ignored.isEmpty()) {
             return;
-        } else if (properties.strict()) {
-            throw new IllegalStateException("Casty doesn't know the properties " + unknown + ", and casty.strict is"
-                    + " true. Correct their spelling, or move the application's own properties to another prefix");
         }
-        LOG.warn("Casty ignores the unknown properties {}. Check their spelling", unknown);
+        var names = ignored.stream().map(each -> each.getName().toString()).toList();
+        // The binder leaves a known property unbound too, if its value is empty.
+        var emptyHint = ignored.stream().anyMatch(each -> valueOf(each).isEmpty())
+                ? ". A property with an empty value counts as unknown, so give it a value or remove it"
+                : "";
+        if (properties.strict()) {
+            throw new IllegalStateException("Casty doesn't know the properties " + names + ", and casty.strict is"
+                    + " true. Correct their spelling, or move the application's own properties to another prefix"
+                    + emptyHint);
+        }
+        LOG.warn("Casty ignores the unknown properties {}. Check their spelling{}", names, emptyHint);
+    }
+
+    private String valueOf(ConfigurationProperty property) {
+        return environment
+                .resolvePlaceholders(String.valueOf(property.getValue()))
+                .strip();
     }
 
     /** A misspelling does no harm if it asks for what happens anyway. */
     private boolean hasDefault(ConfigurationProperty misspelled, String intended) {
-        var value = environment
-                .resolvePlaceholders(String.valueOf(misspelled.getValue()))
-                .strip();
+        var value = valueOf(misspelled);
         return value.isEmpty() || value.equalsIgnoreCase(DEFAULTS.get(intended));
     }
 

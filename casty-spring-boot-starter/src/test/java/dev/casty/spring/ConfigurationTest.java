@@ -224,6 +224,20 @@ class ConfigurationTest {
                                 "doesn't apply [casty.name]"));
     }
 
+    @Test
+    void anEmptyPropertyIsNotBlamedOnlyOnItsSpelling(CapturedOutput log) {
+        contexts.withPropertyValues("casty.journal=")
+                .run(context -> assertThat(log.getAll()).contains("[casty.journal]", "with an empty value"));
+    }
+
+    @Test
+    void theTextOfThePropertiesHasNoPassword() {
+        contexts.withPropertyValues("casty.postgres.url=jdbc:postgresql:shop?password=secret")
+                .run(context -> assertThat(
+                                context.getBean(CastyProperties.class).toString())
+                        .doesNotContain("secret"));
+    }
+
     private static ApplicationContextRunner withHealth(ApplicationContextRunner runner) {
         return runner.withConfiguration(AutoConfigurations.of(
                 ApplicationAvailabilityAutoConfiguration.class,

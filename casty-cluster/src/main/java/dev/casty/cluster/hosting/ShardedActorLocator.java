@@ -122,7 +122,7 @@ public final class ShardedActorLocator implements ActorLocator {
         if (!searches.retry(target)) {
             searches.end(target);
             target.notFound(() -> new QuorumUnavailableException(target.path()
-                    + " was not asked: no node that may answer for it could be found, because " + reason));
+                    + " is unavailable: no node that may answer for it could be found, because " + reason));
             retryIfSingleton(target);
         }
     }

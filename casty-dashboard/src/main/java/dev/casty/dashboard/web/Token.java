@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Objects;
 
 /** A secret that authenticates requests. It is compared in constant time, and never printed. */
 public final class Token {
@@ -16,7 +17,8 @@ public final class Token {
 
     /** Ignores surrounding whitespace, which a token read from a file often has and a header can't carry. */
     public Token(String text) {
-        var stripped = text.strip();
+        var stripped = Objects.requireNonNull(text, "token must not be null. Is its environment variable set?")
+                .strip();
         if (stripped.length() < MIN_LENGTH) {
             throw new IllegalArgumentException(
                     "token must have at least " + MIN_LENGTH + " characters, but has " + stripped.length());

@@ -54,7 +54,8 @@ public final class WriteAccess {
         return !holders.isEmpty() || !users.isEmpty();
     }
 
-    private boolean accepts(Token token) {
+    /** Returns whether the token is an operator's. */
+    public boolean accepts(Token token) {
         return holders.stream().anyMatch(each -> each.token().isSameAs(token));
     }
 

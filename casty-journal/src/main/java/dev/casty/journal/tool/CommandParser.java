@@ -38,10 +38,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Defines the tool's commands, and parses the command line into a {@link Command}. Flags may appear anywhere. */
 final class CommandParser {
     private static final String YES = "--yes";
+    private static final Pattern URL_WITH_PASSWORD =
+            Pattern.compile("(?i)[a-z][\\w+:-]+:(/+[^/]*:.*@|.*[?&]password=).*");
     private static final String COPY_HINT = "FROM is a journal, or there are those of all nodes of a cluster; TO has no"
             + " actor yet. Each is a directory, or the URL of a database";
     private static final String RESTORE_HINT =
@@ -178,6 +181,11 @@ final class CommandParser {
     }
 
     private JournalLocation location(String name) {
+        if (!StateTables.isUrl(name) && URL_WITH_PASSWORD.matcher(name).matches()) {
+            // Taken for a directory, it would be printed in the next message.
+            throw new UsageException("a database's URL must begin with postgresql:// and must not contain a password."
+                    + " Set PGPASSWORD, or add the password to ~/.pgpass");
+        }
         try {
             return StateTables.isUrl(name)
                     ? new DatabaseLocation(name, StateTables.at(name, System.getenv()), forms, progress)

@@ -253,7 +253,12 @@ class CopyTest {
 
     @Test
     void aPasswordInTheUrlIsRefusedAndNotPrinted() {
-        for (var each : new String[] {url + "&password=secret", "postgresql://casty:secret@127.0.0.1/shop"}) {
+        for (var each : new String[] {
+            url + "&password=secret",
+            "postgresql://casty:secret@127.0.0.1/shop",
+            "postgrsql://casty:secret@127.0.0.1/shop",
+            "jdbc:pg://127.0.0.1/shop?user=casty&password=secret"
+        }) {
             var run = run("list", each);
             assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
             assertThat(run.err()).contains("PGPASSWORD", "~/.pgpass").doesNotContain("secret");

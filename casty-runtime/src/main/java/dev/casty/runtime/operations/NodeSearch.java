@@ -7,13 +7,18 @@ import dev.casty.inspect.StoredActorPage.Match;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.inspection.ReservedFields;
 import dev.casty.runtime.durable.inspection.StoredState;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Searches the stored paths of one node, and reads only the states that match. Thread-safe. */
 record NodeSearch(ActorAccess actors) {
+    private static final Pattern ESCAPE = Pattern.compile("%([0-7]\\p{XDigit})");
+
     /**
      * The progress of a search on one node.
      *
@@ -62,8 +67,7 @@ record NodeSearch(ActorAccess actors) {
         return states.searchedPaths()
                 .thenCompose(isSearched -> listing.thenCompose(page -> {
                     var paths = page.keys().stream()
-                            .filter(each ->
-                                    each.toLowerCase(Locale.ROOT).contains(part) && each.compareTo(from.after()) > 0)
+                            .filter(each -> contains(each, part) && each.compareTo(from.after()) > 0)
                             .filter(isSearched.and(each -> !exact.contains(each)))
                             .sorted()
                             .limit(limit + 1L)
@@ -73,6 +77,19 @@ record NodeSearch(ActorAccess actors) {
                             : new Position(page.next(), "");
                     return read(paths.stream().limit(limit).toList()).thenApply(matches -> new Found(matches, next));
                 }));
+    }
+
+    /** An operator may know a keyed actor by its path, or by its key, which the path has percent-encoded. */
+    static boolean contains(String path, String lowerCasePart) {
+        var lowerCase = path.toLowerCase(Locale.ROOT);
+        return lowerCase.contains(lowerCasePart)
+                || (path.contains("%") && decode(lowerCase).contains(lowerCasePart));
+    }
+
+    private static String decode(String path) {
+        return ESCAPE.matcher(path)
+                .replaceAll(
+                        each -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(each.group(1)))));
     }
 
     private CompletableFuture<List<Match>> read(List<String> paths) {

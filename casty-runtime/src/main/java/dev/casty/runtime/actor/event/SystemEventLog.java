@@ -182,9 +182,24 @@ final class SystemEventLog {
         return message instanceof String ? "a message" : Descriptions.name(message);
     }
 
-    /** Keeps a name or an error from forging another log line. */
+    /** Keeps a name or an error from forging another log line, or from controlling the reader's terminal. */
     static String oneLine(String text) {
-        return text.replace("\r", "\\r").replace("\n", "\\n");
+        var line = new StringBuilder(text.length());
+        for (int at = 0; at < text.length(); at++) {
+            char each = text.charAt(at);
+            switch (each) {
+                case '\r' -> line.append("\\r");
+                case '\n' -> line.append("\\n");
+                case '\t' -> line.append(each);
+                default -> line.append(isControl(each) ? "\\u%04x".formatted((int) each) : each);
+            }
+        }
+        return line.toString();
+    }
+
+    private static boolean isControl(char character) {
+        int type = Character.getType(character);
+        return type == Character.CONTROL || type == Character.LINE_SEPARATOR || type == Character.PARAGRAPH_SEPARATOR;
     }
 
     /** A holder, because initializing a logger takes longer than starting a system. */
