@@ -7,3 +7,11 @@ for (const table of document.querySelectorAll("main table")) {
     cell.classList.toggle("short", cell.textContent.length <= 8);
   }
 }
+
+// Two columns usually fit on a phone, but long identifiers can push the second one off the screen.
+function stackOverflowingTables() {
+  const tables = [...document.querySelectorAll("main table")].filter((table) => table.offsetWidth > table.parentElement.clientWidth + 1);
+  for (const table of tables) table.classList.add("stacked");
+}
+stackOverflowingTables();
+addEventListener("resize", stackOverflowingTables);
