@@ -17,8 +17,7 @@ function pages(route, found) {
   const button = (label, to, on) => pageButton(label, on && link("actors", { ...route, from: to || "" }));
   return [
     h("span", { class: "muted" }, found ? `${number(from + 1)} to ${number(Math.min(next, found))} of ${number(found)}` : "none"),
-    button("Previous", Math.max(0, from - PAGE), from > 0),
-    button("Next", next, next < found && next + PAGE <= MAX_ROWS),
+    h("div", { class: "chips" }, button("Previous", Math.max(0, from - PAGE), from > 0), button("Next", next, next < found && next + PAGE <= MAX_ROWS)),
   ];
 }
 

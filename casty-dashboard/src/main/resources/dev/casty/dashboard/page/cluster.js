@@ -1,9 +1,11 @@
 /** The cluster view: members, replication status and membership changes. */
-import { card, facts, link, loaded, none, row, table } from "./parts.js";
+import { card, collapsed, facts, link, loaded, none, row, table } from "./parts.js";
 import { timeRange, total } from "./metrics.js";
 import { updateMembers } from "./nodes.js";
 import { h } from "./preact.js";
 import { ago, count, duration, number, shortDuration } from "./text.js";
+
+const SHOWN_CHANGES = 10;
 
 /** Draws each node's share of the hash ring as one arc, although it consists of many small ranges. */
 function ring(members) {
@@ -75,6 +77,12 @@ function replicated(members, reports) {
   ];
 }
 
+function changes(all) {
+  const steps = all.map((each) => h("div", { class: "step" }, h("div", { class: "muted", title: new Date(each.time).toLocaleString("en-GB") }, ago(each.time)), h("div", { class: "text" }, each.text)));
+  const older = steps.slice(SHOWN_CHANGES);
+  return h("div", null, steps.slice(0, SHOWN_CHANGES), older.length ? collapsed(count(older.length, "older change", "older changes"), older) : null);
+}
+
 export const cluster = {
   title: () => "Cluster",
   urls: () => ["/api/cluster"],
@@ -106,12 +114,7 @@ export const cluster = {
       ),
       loaded("Versions and leases", processes, ({ nodes }) => h("div", { class: "processes" }, nodes.map(process))),
       reports.some((each) => each?.replicated?.copies) ? card("Replicated actors", replicated(data.members, reports)) : null,
-      card(
-        "Recent changes",
-        data.changes.length
-          ? h("div", null, data.changes.map((each) => h("div", { class: "step" }, h("div", { class: "muted", title: new Date(each.time).toLocaleString("en-GB") }, ago(each.time)), h("div", { class: "text" }, each.text))))
-          : none("No changes since this node started."),
-      ),
+      card("Recent changes", data.changes.length ? changes(data.changes) : none("No changes since this node started.")),
     );
   },
 };

@@ -47,14 +47,14 @@ function classTable(classes) {
 
 const journals = (all) =>
   table(
-    [["Journal"], ["Actors", "number"], ["Size", "number"], ["Live data", "number wide"], ["Free space", "number"]],
+    [["Journal"], ["Actors", "number"], ["Size", "number wide"], ["Live data", "number wide"], ["Free space", "number"]],
     all.map(({ node, data: { journal } }) =>
       h(
         "tr",
         null,
         h("td", null, h("span", { class: "path" }, journal.place || "in memory"), place(node)),
         h("td", { class: "number" }, number(journal.states)),
-        h("td", { class: "number" }, journal.segments ? bytes(journal.bytes) : ""),
+        h("td", { class: "number wide" }, journal.segments ? bytes(journal.bytes) : ""),
         h("td", { class: "number wide" }, journal.segments ? bytes(journal.neededBytes) : ""),
         h("td", { class: "number" }, journal.roomBytes >= 0 ? bytes(journal.roomBytes) : ""),
       ),

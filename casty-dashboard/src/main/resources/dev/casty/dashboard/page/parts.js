@@ -22,6 +22,8 @@ export const card = (title, content, ...beside) =>
 
 export const none = (text) => h("p", { class: "none" }, text);
 
+export const collapsed = (summary, content) => h("details", { class: "more" }, h("summary", null, summary), content);
+
 const PHASES = { running: "good", failed: "bad", restarting: "bad", backing_off: "bad" };
 
 export const phase = (name) => h("span", { class: `chip ${PHASES[name] ?? ""}` }, name.replace("_", " "));

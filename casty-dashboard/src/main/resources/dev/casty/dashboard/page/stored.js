@@ -1,5 +1,5 @@
 /** The cards that show what the journal stores for an actor: its fields, history, requests and events. */
-import { card, facts, none, table } from "./parts.js";
+import { card, collapsed, facts, none, table } from "./parts.js";
 import { h } from "./preact.js";
 import { ahead, bytes, count, number, timestamp } from "./text.js";
 import { difference, valueOf } from "./value.js";
@@ -31,8 +31,6 @@ function entry(step, before) {
     ),
   );
 }
-
-const collapsed = (summary, content) => h("details", { class: "more" }, h("summary", null, summary), content);
 
 export function historyCard({ history }) {
   const before = new Map();
