@@ -10,6 +10,7 @@ import dev.casty.saga.SagaStatus;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.tests.strict.Account.Change;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,7 +264,7 @@ class DoubtfulCallTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"FAILED_ASK", "ASK_WITHOUT_CHANGE"})
     void aRefundThatOnlyUsesTheServiceOfAnActorIsMade(Charge how) {
         Deployment.everywhere(on -> {
             chargeInDoubt(on, how);
@@ -272,6 +273,38 @@ class DoubtfulCallTest {
 
             assertUndoneWithoutDoubt(on, run(on));
             assertThat(on.script().charges).isEmpty();
+        });
+    }
+
+    /** The step leaves the same evidence as one that has failed before its message to that actor. */
+    @ParameterizedTest
+    @EnumSource(names = {"OWN_REQUEST", "OWN_REQUEST_AFTER_AN_ASK"})
+    void aRefundThroughAnActorThatTheStepHasNotAddressedBecomesAReport(Charge how) {
+        Deployment.everywhere(on -> {
+            chargeInDoubt(on, how);
+            on.script().undo =
+                    (ctx, id) -> ctx.deliverTo(PaymentRef.of(ctx, "bob")).send(new Payment.Refund());
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(on.script().charges).containsExactly("bob");
+            assertIsReported(on);
+        });
+    }
+
+    @Test
+    void aChargeThatTheStepNeverRequestedIsNotRefunded() {
+        Deployment.everywhere(on -> {
+            var refunds = new AtomicInteger();
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                on.script().mail();
+                ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Charge());
+            };
+            on.script().undo = (ctx, id) -> ctx.call(PaymentRef.of(ctx, "bob"), new Payment.Refund());
+            on.script().afterRefund = ctx -> refunds.incrementAndGet();
+
+            assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(refunds).hasValue(0);
         });
     }
 

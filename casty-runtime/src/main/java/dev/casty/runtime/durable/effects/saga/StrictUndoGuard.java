@@ -161,12 +161,15 @@ final class StrictUndoGuard implements UndoGuard {
         return true;
     }
 
-    /** Handles a message to an actor that the step hasn't changed. The actor's service may still have work to reverse. */
+    /**
+     * Handles a message to an actor that the step hasn't changed. The actor's service may still have work to reverse, which the step
+     * has requested itself. But if the step can address that actor, the message may reverse one that was never sent.
+     */
     private void keepFromChanging(GeneratedRef to, Object message) {
         var receiver = (ActorEndpoint) to.target();
         boolean mayReverseOwnRequest = (step.hasRequest() || step.hasService()) && !requests.concerns(to.path());
-        boolean isForService =
-                requests.mayHaveUsedService(receiver) || (mayReverseOwnRequest && Services.areProvidedTo(receiver));
+        boolean isForService = requests.mayHaveUsedService(receiver)
+                || (mayReverseOwnRequest && !step.maySendTo(to.getClass()) && Services.areProvidedTo(receiver));
         if (isForService && ReadOnlyUndo.succeeds(activation.turn.actor(), receiver, message)) {
             if (requests.mayHaveUsedService(receiver) && ReadOnlyUndo.mayReadState(to.actorType(), message)) {
                 reports.undoMayHaveMissedWork(step.name(), to.path());
