@@ -18,8 +18,10 @@ import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.saga.StepRefusedException;
 import dev.casty.tests.strict.Account.Change;
 import dev.casty.tests.strict.Account.GetBalance;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -287,6 +289,18 @@ class ObservedSagaTest {
                     .join();
 
             assertThat(run(on).reason()).isEqualTo("finish was refused: closed");
+        });
+    }
+
+    @Test
+    void theFailureOfAnotherFutureIsRetriedAlthoughItsClassIsARefusal() {
+        Deployment.alone(on -> {
+            var answers = new ArrayDeque<>(List.of("busy", "100"));
+            on.script().last = ctx -> CompletableFuture.completedFuture(answers.remove())
+                    .thenApply(Long::parseLong)
+                    .join();
+
+            assertThat(run(on).phase()).isEqualTo(Phase.COMPLETED);
         });
     }
 

@@ -98,10 +98,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
                     refusal.get() != null && Policy.of(type).rollsBackEveryRefusal(),
                     false);
         } catch (Exception thrown) {
-            // A refusal is the same whether it comes from ask or from askAsync and join.
-            var e = thrown instanceof CompletionException && thrown.getCause() instanceof Exception cause
-                    ? cause
-                    : thrown;
+            var e = unwrapJoined(thrown);
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)
                     || (session.transaction != null && session.transaction.wasRefusedWith(e));
@@ -113,6 +110,18 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
             session.leave();
             refusals.divertTo(null);
         }
+    }
+
+    /**
+     * A refusal is the same whether it comes from {@code ask} or from {@code askAsync} and {@code join}. The failure of any other
+     * future stays wrapped, and is retried even if its class is a declared refusal.
+     */
+    private Exception unwrapJoined(Exception thrown) {
+        return thrown instanceof CompletionException
+                        && thrown.getCause() instanceof Exception cause
+                        && (!session.activation.type().isRefusal(cause) || session.wasAskRefusedWith(cause))
+                ? cause
+                : thrown;
     }
 
     /** A rejected change fails the method however it has ended, before the saga acts on that. */

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.turn.Policy;
@@ -12,7 +13,9 @@ import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,8 @@ public final class SagaSession {
     private boolean isInMethod;
     private int calls;
     private boolean hasDelivered;
+    /** The running method's {@code once} asks. */
+    private final List<Ask> asks = new ArrayList<>(0);
 
     public SagaSession(Activation activation, Supplier<OutboxSender> sender, Supplier<RunningRepairs> repairs) {
         this.activation = activation;
@@ -85,6 +90,14 @@ public final class SagaSession {
         return hasDelivered;
     }
 
+    /** Whether a {@code once} ask of the running method was refused with such an exception. Its caller may get a copy. */
+    boolean wasAskRefusedWith(Exception thrown) {
+        return asks.stream()
+                .map(Ask::failureReason)
+                .filter(Objects::nonNull)
+                .anyMatch(each -> DeclaredRefusal.forCaller(each.toException()).getClass() == thrown.getClass());
+    }
+
     /** Returns the number of calls that were made in the scope. */
     int leave() {
         scope = Scope.OUTSIDE;
@@ -92,6 +105,7 @@ public final class SagaSession {
         transaction = null;
         requests = null;
         guard = null;
+        asks.clear();
         return calls;
     }
 
@@ -113,6 +127,9 @@ public final class SagaSession {
 
     /** Observes a {@code once} request that is about to be sent. Returns false if it has yet to be stored. */
     public boolean takesRequest(RetryingRequest request, Ask ask) {
+        if (isInMethod) {
+            asks.add(ask);
+        }
         if (requests != null) {
             requests.asks(request, ask.message());
         } else if (guard != null) {
