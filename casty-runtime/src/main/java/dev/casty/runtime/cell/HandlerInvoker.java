@@ -204,7 +204,9 @@ final class HandlerInvoker {
         }
         var input = cell.input();
         boolean isRestashed = cell.cold().wasStashed && input.hasPlaceInStash();
-        stash.add(input.stash(Objects.requireNonNull(cell.element(), "element")), isRestashed);
+        var element = input.stash(Objects.requireNonNull(cell.element(), "element"));
+        stash.add(element, isRestashed);
+        Passivation.stashed(cell, element);
         cell.mark(Marks.STASHED);
     }
 

@@ -25,6 +25,8 @@ final class Passivation {
 
     private @Nullable ReceiveTimeout idleTimer;
     private boolean wasReactivated;
+    /** How many messages the instance has begun to handle, up to two. */
+    private byte messages;
     // Each side writes its flag before it reads the other, so at least one of them notices.
     private volatile boolean isReferenced;
     private volatile boolean storedNothing;
@@ -78,11 +80,15 @@ final class Passivation {
 
     void startTimer() {
         if (idleTimer == null) {
+            messages = 0;
             idleTimer = ReceiveTimeout.start(cell, SystemMessage.Passivate.INSTANCE, idleNanos);
         }
     }
 
     void recordActivity() {
+        if (messages < 2) {
+            messages++;
+        }
         if (idleTimer != null) {
             idleTimer.recordActivity();
         }
@@ -199,6 +205,14 @@ final class Passivation {
 
     // ---- keyed actors
 
+    /** Called when the current message has been stashed as this element. */
+    static void stashed(Cell cell, Object element) {
+        var passivation = ifAny(cell);
+        if (passivation != null && passivation.messages == 1 && !cell.isDurableAnd(DurableLifecycle::hasState)) {
+            cell.ensureStash().markOpener(element);
+        }
+    }
+
     /**
      * Ends the stop of a keyed actor, whose queued and unstashed messages go to its next incarnation. A clustered cell
      * forwards them to its name, and a local cell keeps them by being passivated at the end of the batch.
@@ -230,7 +244,8 @@ final class Passivation {
 
     /**
      * Rejects the messages that are still stashed, and the notices of the instance's watches. It also rejects an unhandled
-     * message for which this incarnation was started, because that would start new ones forever.
+     * message for which this incarnation was started, because that would start new ones forever. So would the unstashed messages
+     * of an incarnation that began without a state and never got past the first of them.
      */
     private static void endInstance(Cell cell) {
         var stash = cell.ensureStash();
@@ -238,11 +253,12 @@ final class Passivation {
         if (starter != null) {
             cell.reject(starter);
         }
+        boolean wouldRepeat = stash.takeIsOpenerUnstashed();
         var unstashed = stash.takeUnstashed();
         Lifecycle.reset(cell);
         stash.takeUnstashed().forEach(cell::reject);
         for (var each : unstashed) {
-            if (each instanceof DeathWatch.Notice) {
+            if (each instanceof DeathWatch.Notice || (wouldRepeat && !(each instanceof StashPlace.Stored))) {
                 cell.reject(each);
             } else {
                 StashPlace.keepForNextInstance(stash, each, cell.outlivesStop());

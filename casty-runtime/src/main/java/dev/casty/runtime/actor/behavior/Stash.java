@@ -41,6 +41,9 @@ public final class Stash {
     /** The message for which the actor was started, until its turn comes. */
     private @Nullable Object starter;
 
+    /** The first message of an instance that began without a state, if that message was stashed. */
+    private @Nullable Object opener;
+
     public Stash(int capacity) {
         this.capacity = capacity;
     }
@@ -226,6 +229,19 @@ public final class Stash {
         var taken = starter;
         starter = null;
         return taken != null && removeLast(unstashed(), taken) ? taken : null;
+    }
+
+    /** Marks a stashed element as the first message of an instance that began without a state. */
+    public void markOpener(Object element) {
+        opener = element;
+    }
+
+    /** Returns whether that message is among the unstashed ones, and forgets it. */
+    public boolean takeIsOpenerUnstashed() {
+        var taken = opener;
+        opener = null;
+        moveFirst();
+        return taken != null && unstashed().peekFirst() == taken;
     }
 
     private static int sizeOf(@Nullable ArrayDeque<Object> elements) {
