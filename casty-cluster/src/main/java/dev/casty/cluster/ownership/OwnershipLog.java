@@ -3,12 +3,13 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 
 /**
@@ -28,8 +29,8 @@ public final class OwnershipLog {
     private final StoreNetwork network;
     private final Loop loop;
     private final Logger log;
-    /** The shards of the current batch, grouped by log line. */
-    private final Map<Line, List<Shard>> batch = new LinkedHashMap<>();
+    /** The shards of the current batch, grouped by log line. A shard that can't be opened is lost again with each attempt. */
+    private final Map<Line, Set<Shard>> batch = new LinkedHashMap<>();
     /** The most recent lines, kept for inspection. */
     private final Deque<LoggedChange> moves = new ArrayDeque<>();
 
@@ -72,14 +73,14 @@ public final class OwnershipLog {
             loop.schedule(BATCH_NANOS, this::flush);
         }
         if (batch.size() < MAX_LINES || batch.containsKey(line)) {
-            batch.computeIfAbsent(line, any -> new ArrayList<>()).add(shard);
+            batch.computeIfAbsent(line, any -> new LinkedHashSet<>()).add(shard);
         }
     }
 
     private void flush() {
         var lines = Map.copyOf(batch);
         batch.clear();
-        lines.forEach((line, shards) -> format.describe(shards, line.after())
+        lines.forEach((line, shards) -> format.describe(List.copyOf(shards), line.after())
                 .ifPresent(actors -> write(line, network.ownName() + " " + line.before() + " " + actors)));
     }
 
