@@ -38,7 +38,11 @@ class WorkViewsTest {
         workshop = new Workshop(folder);
         dashboard = Dashboard.builder().bind("localhost", 0).start(workshop.system);
         cluster = DevelopmentCluster.start(
-                1, each -> ClusterTest.GENEROUS_TIMEOUTS.apply(each).roles("main", "gpu"));
+                1,
+                each -> ClusterTest.GENEROUS_TIMEOUTS
+                        .apply(each)
+                        .roles("main", "gpu")
+                        .zone("east"));
         client = ClusterSystem.start(ClusterTest.GENEROUS_TIMEOUTS
                 .apply(ClusterConfig.local())
                 .port(0)
@@ -112,6 +116,12 @@ class WorkViewsTest {
         assertThat(field(dashboard, "overview", "roles")).isNull();
     }
 
+    @Test
+    void theOverviewOfANodeHasItsZone() throws IOException, InterruptedException {
+        assertThat(field(ofHost, "overview", "zone")).isEqualTo("east");
+        assertThat(field(ofClient, "overview", "zone")).isNull();
+    }
+
     @Nested
     class InABrowser {
         @RegisterExtension
@@ -136,7 +146,7 @@ class WorkViewsTest {
         @Test
         void theClusterPageShowsRolesAndClients() throws IOException {
             PAGE.visit(ofClient, "cluster");
-            PAGE.awaitText("gpu", "main", "client");
+            PAGE.awaitText("gpu", "main", "client", "zone east");
             PAGE.screenshot("roles");
         }
     }

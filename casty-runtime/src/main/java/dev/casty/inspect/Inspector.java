@@ -108,4 +108,9 @@ public interface Inspector {
     default Optional<Set<String>> roles() {
         return Optional.empty();
     }
+
+    /** Returns the zone that this cluster node has declared, if any. */
+    default Optional<String> zone() {
+        return Optional.empty();
+    }
 }

@@ -57,6 +57,7 @@ import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -83,6 +84,7 @@ final class NodeComponents {
     final PeerEventDispatcher peers;
     final MembershipView view;
     final Set<String> ownRoles;
+    final Optional<String> ownZone;
     final MemberRoles roles;
     final Relays detours;
     final PeerLinks links;
@@ -129,6 +131,7 @@ final class NodeComponents {
             Consumer<MembershipChange> listener) {
         this.system = system;
         ownRoles = config.roles();
+        ownZone = config.zone();
         this.transport = transport;
         loop = transport.loop();
         peers = new PeerEventDispatcher(this, listener);

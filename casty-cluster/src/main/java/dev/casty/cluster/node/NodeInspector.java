@@ -98,6 +98,11 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     @Override
+    public Optional<String> zone() {
+        return wiring.ownZone;
+    }
+
+    @Override
     public Optional<OtherNodes> others() {
         return Optional.of(wiring.inspection);
     }

@@ -68,6 +68,7 @@ final class Overview implements AutoCloseable {
                                 .roles()
                                 .map(each -> each.stream().sorted().toList())
                                 .orElse(null),
+                "zone", inspector.zone().orElse(null),
                 "failures", failures.byClass(),
                 "replicated", cluster.map(ClusterJson::replicated).orElse(null),
                 "events", events.counts(),

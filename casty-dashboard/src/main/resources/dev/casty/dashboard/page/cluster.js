@@ -32,7 +32,7 @@ const member = (each, report, own, i) => {
   const href = link("overview", { node: each.address });
   return row(
     href,
-    h("td", null, h("a", { class: "path address", href }, h("span", { class: `dot part-${i % 8}` }), h("span", null, each.address)), " ", each.founder ? h("span", { class: "chip" }, "founder") : null, roles(report?.roles), each.address === own ? h("span", { class: "chip accent" }, "this node") : null),
+    h("td", null, h("a", { class: "path address", href }, h("span", { class: `dot part-${i % 8}` }), h("span", null, each.address)), " ", each.founder ? h("span", { class: "chip" }, "founder") : null, roles(report?.roles), report?.zone ? h("span", { class: "chip", title: "Zone" }, `zone ${report.zone}`) : null, each.address === own ? h("span", { class: "chip accent" }, "this node") : null),
     h("td", null, each.alive ? h("span", { class: `chip ${report?.ready === false ? "bad" : "good"}` }, report?.ready === false ? "not ready" : "alive") : h("span", { class: "chip bad" }, "unreachable")),
     h("td", { class: "number" }, report ? number(report.actors) : ""),
     h("td", { class: "number wide" }, report ? number(report.classes.reduce((sum, one) => sum + one.waiting, 0)) : ""),
