@@ -124,19 +124,15 @@ class ImportTypesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         "credit": 1250 | "credit": 1300.50       | credit must be a valid long, but is 1300.5
-        0.5f           | 0.1                     | rate must be a valid float (written as in 0.1f), but is 0.1
         [1250, 2]      | [1250]                  | total must be a valid BigDecimal, but is [1250]
         41:            | "41":                   | a key of lines must be a valid int, but is "41"
-        "quantity": 2  | "quantity": 3000000000  | lines[][].quantity must be a valid int, but is 3000000000
-        "quantity": 2  | "quantity": null        | lines[][].quantity must not be null
-        "quantity": 2  | "quantitiy": 5          | has no component quantitiy (did you mean quantity?)
+        "digits": 16   | "digits": "16"          | lines[][].payment.Card.digits must be a valid byte, but is "16"
+        {"Card":       | {7:                     | lines[][].payment must be a map from one of Card, Cash
         "teapot"       | 7                       | lines[][].article must be a valid String, but is 7
         [77]           | 77                      | lines[][].due must be an optional
         [77]           | [77, 78]                | lines[][].due must be an optional
         [77]           | [null]                  | lines[][].due[] must not be null
         [77]           | [9999999999999]         | lines[][].due[] must be a valid LocalDate
-        {"Card":       | {"Cheque":              | lines[][].payment must be a map from one of Card, Cash
-        "digits": 16   | "digits": 200           | lines[][].payment.Card.digits must be a valid byte, but is 200
         """)
     void aValueThatDoesNotFitItsTypeIsRefused(String text, String by, String reason) throws IOException {
         var before = describe();
@@ -175,6 +171,34 @@ class ImportTypesTest {
         replace(text, by);
 
         assertThat(importInto(journal).out()).contains("Warning: " + warning, "has the state of");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        0.5f          | 0.1                    | rate is not a valid float (written as in 0.1f), so the actor can't start
+        "quantity": 2 | "quantity": 5000000000 | can't start unless the type has been widened, for example to long
+        "quantity": 2 | "quantity": 2.5        | can't start unless the type has been widened, for example to double
+        "digits": 16  | "digits": 200          | lines[][].payment.Card.digits is not a valid byte
+        "quantity": 2 | "quantity": null       | quantity is null, so the actor can't start unless the type is no longer
+        "quantity": 2 | "quantitiy": 5         | has no component quantitiy (did you mean quantity?)
+        {"Card":      | {"Cheque":             | lines[][].payment has no subtype Cheque
+        """)
+    void aValueThatNeedsANewerClassGetsAWarningAtEveryImport(String text, String by, String warning)
+            throws IOException {
+        replace(text, by);
+
+        assertThat(importInto(journal).out()).contains("Warning: ", warning, "has the state of");
+        assertThat(importInto(journal).out()).contains(warning);
+        assertThat(importInto(Files.createDirectory(directory.resolve("empty"))).out())
+                .contains(warning, "has the state of");
+    }
+
+    @Test
+    void aValueThatNeedsANewerClassDoesNotHideALaterError() throws IOException {
+        replace("\"quantity\": 2", "\"quantity\": 5000000000");
+        replace("[77]", "[77, 78]");
+
+        assertThat(importInto(journal).err()).contains("lines[][].due must be an optional");
     }
 
     @Test

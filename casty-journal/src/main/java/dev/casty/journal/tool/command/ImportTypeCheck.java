@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of checking each value of an imported state against the type that the file states for it.
  *
- * @param errors the values with which the actor couldn't start, or would lose data
+ * @param errors the values that neither their type nor a compatible successor of it can read
  * @param warnings the values that are probably mistakes, although the actor's class may accept them
  */
 record ImportTypeCheck(List<String> errors, List<String> warnings) {
@@ -33,6 +33,8 @@ record ImportTypeCheck(List<String> errors, List<String> warnings) {
         if (result.error() != null) {
             (isDescribed ? errors : warnings).add(result.error());
         }
+        // These are reported even if the stored state has them too, because an earlier import may have put them there.
+        warnings.addAll(result.classChanges());
         var doubts = new ArrayList<>(result.warnings());
         if (stored != null) {
             // A value that the actor has written itself needs no warning. Without such a state, every constant would

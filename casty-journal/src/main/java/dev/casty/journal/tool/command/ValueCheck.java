@@ -1,7 +1,5 @@
 package dev.casty.journal.tool.command;
 
-import dev.casty.codec.Codec;
-import dev.casty.codec.Codecs;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Suggestions;
@@ -10,7 +8,6 @@ import dev.casty.journal.tool.state.TypedValue;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.durable.inspection.StoredState;
-import dev.casty.runtime.durable.signature.JdkValues;
 import dev.casty.runtime.durable.signature.Mark;
 import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
@@ -32,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A signature has neither the constants of an enum nor, outside of records, the difference between {@code long} and
  * {@code Long}. Such values are reported as unverified. Refs and the output of custom codecs are not checked.
+ *
+ * <p>The signature is that of the class that last wrote the value, and the current class may be newer. A value that a
+ * compatible change would make readable is therefore not an error.
  */
 final class ValueCheck {
     private static final String PRIMITIVES = "ZBSCIJFD";
@@ -54,6 +54,7 @@ final class ValueCheck {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> unverified = new LinkedHashSet<>();
+    private final Set<String> classChanges = new LinkedHashSet<>();
 
     /**
      * The findings for one value.
@@ -61,12 +62,15 @@ final class ValueCheck {
      * @param error the first part that doesn't fit its type, or null
      * @param warnings the parts that the actor would ignore, or replace by a default
      * @param unverified the parts that only the actor's class can judge
+     * @param classChanges the parts that are right only if the class has changed since it wrote the signature
      */
-    record Result(@Nullable String error, Set<String> warnings, Set<String> unverified) {}
+    record Result(@Nullable String error, Set<String> warnings, Set<String> unverified, Set<String> classChanges) {}
 
     private enum Nulls {
         ALLOWED,
         FORBIDDEN,
+        /** The type was primitive, but may have been boxed since. */
+        PRIMITIVE,
         /** The type may be primitive or boxed. */
         UNKNOWN
     }
@@ -94,7 +98,7 @@ final class ValueCheck {
         } catch (Mismatch e) {
             error = e.getMessage();
         }
-        return new Result(error, check.warnings, check.unverified);
+        return new Result(error, check.warnings, check.unverified, check.classChanges);
     }
 
     private void checkWhole() {
@@ -134,6 +138,8 @@ final class ValueCheck {
     private void checkNull(Nulls nulls, String path) {
         if (nulls == Nulls.FORBIDDEN && !isErased) {
             throw new Mismatch(path + " must not be null");
+        } else if (nulls == Nulls.PRIMITIVE && !isErased) {
+            needsNewerClass(path + " is null", "the type is no longer primitive");
         } else if (nulls == Nulls.UNKNOWN && !isErased) {
             unverified.add(path + " is null, which the actor can't read if the type is primitive");
         }
@@ -144,41 +150,26 @@ final class ValueCheck {
         if (scalar.letter() != 'R' && in.nextType() == ValueType.ARRAY) {
             requireDepth(depth + 1, path);
         }
-        try {
-            switch (scalar.letter()) {
-                case 'R' -> in.skip();
-                case 'e' ->
-                    unverified.add(path + " is " + Text.quoted(in.unpackString())
-                            + ", which the actor can't read unless its enum has that constant");
-                default -> read(scalar.letter());
-            }
-        } catch (RuntimeException e) { // the JDK's factories throw exceptions of their own
-            var hint = scalar.letter() == 'F' ? " (written as in 0.1f)" : "";
-            throw mismatch(path, "a valid " + TypeShape.label(scalar) + hint, start);
+        if (scalar.letter() == 'e' && in.nextType() == ValueType.STRING) {
+            unverified.add(path + " is " + Text.quoted(in.unpackString())
+                    + ", which the actor can't read unless its enum has that constant");
+            return;
+        } else if (scalar.letter() == 'e') {
+            throw mismatch(path, "a valid " + TypeShape.label(scalar), start);
         }
+        in.skip();
+        var bytes = Arrays.copyOfRange(value.bytes(), start, in.offset());
+        if (scalar.letter() == 'R' || ScalarTypes.canRead(scalar, bytes)) {
+            return;
+        }
+        var expected = "a valid " + TypeShape.label(scalar) + (scalar.letter() == 'F' ? " (written as in 0.1f)" : "");
+        var wider = ScalarTypes.widenedFor(scalar, bytes).orElseThrow(() -> mismatch(path, expected, start));
+        needsNewerClass(
+                path + " is not " + expected, "the type has been widened, for example to " + TypeShape.label(wider));
     }
 
-    private void read(char letter) {
-        var unused = JdkValues.supports(letter)
-                ? JdkValues.read(letter, in)
-                : codecOf(letter).read(in);
-    }
-
-    private static Codec<?> codecOf(char letter) {
-        return switch (letter) {
-            case 'Z' -> Codecs.BOOLEAN;
-            case 'B' -> Codecs.BYTE;
-            case 'S' -> Codecs.SHORT;
-            case 'I' -> Codecs.INTEGER;
-            case 'J' -> Codecs.LONG;
-            case 'F' -> Codecs.FLOAT;
-            case 'D' -> Codecs.DOUBLE;
-            case 'T' -> Codecs.STRING;
-            case 'A' -> Codecs.URI;
-            case 'X' -> Codecs.BYTE_ARRAY;
-            case 'r' -> Codecs.ZONE_ID;
-            default -> throw new AssertionError("no codec for the signature letter " + letter);
-        };
+    private void needsNewerClass(String problem, String change) {
+        classChanges.add(problem + ", so the actor can't start unless " + change);
     }
 
     private void checkElements(Elements elements, Nulls nulls, String path, int depth) {
@@ -216,10 +207,17 @@ final class ValueCheck {
         require(ValueType.MAP, expected, path, depth + 1);
         var name = in.unpackMapHeader() == 1 && in.nextType() == ValueType.STRING ? in.unpackString() : "";
         var subtype = sealed.find(name);
-        if (subtype == null) {
+        if (subtype != null) {
+            check(subtype, Nulls.FORBIDDEN, path + "." + Text.printable(name), depth + 1);
+        } else if (!name.isEmpty()) {
+            in.skip();
+            needsNewerClass(
+                    path + " has no subtype " + Text.printable(name)
+                            + Suggestions.hint(name, sealed.byName().keySet()),
+                    "that subtype has been added");
+        } else {
             throw mismatch(path, expected, start);
         }
-        check(subtype, Nulls.FORBIDDEN, path + "." + Text.printable(name), depth + 1);
     }
 
     private void checkRecord(Composite record, String path, int depth) {
@@ -251,15 +249,17 @@ final class ValueCheck {
         if (!isIn(component, PRIMITIVES) || record.is(name, Mark.BOXED)) {
             return Nulls.ALLOWED;
         }
-        return type.hasMarks() ? Nulls.FORBIDDEN : Nulls.UNKNOWN;
+        return type.hasMarks() ? Nulls.PRIMITIVE : Nulls.UNKNOWN;
     }
 
-    /** A class may gain or lose components, but an unknown one in place of a known one is a typo that loses a value. */
+    /** A class may gain or lose components, but an unknown one in place of a known one is probably a typo. */
     private void checkNames(List<String> unknown, Set<String> missing, String path) {
         if (!unknown.isEmpty() && !missing.isEmpty()) {
-            throw new Mismatch(path + " has no component " + Text.printable(unknown.getFirst())
+            classChanges.add(path + " has no component " + Text.printable(unknown.getFirst())
                     + Suggestions.hint(unknown.getFirst(), missing) + ", and lacks "
-                    + Text.printable(String.join(", ", missing)));
+                    + Text.printable(String.join(", ", missing))
+                    + ", so the actor loses the value unless its class has changed accordingly");
+            return;
         }
         unknown.forEach(each -> warnings.add(path + " has no component " + Text.printable(each)
                 + ", so the actor ignores it unless its class does"));
