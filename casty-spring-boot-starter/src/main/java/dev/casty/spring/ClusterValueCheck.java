@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link LiteralValue} in the {@code casty.cluster.*} properties from founding a new cluster. It runs before the node
- * starts, because a start leaves traces that the next attempt would take for an existing cluster.
+ * Keeps a {@link LiteralValue} in the {@code casty.cluster.*} properties from founding a new cluster in place of an
+ * existing one. It runs before the node starts, because a start leaves traces that the next attempt would take for an
+ * existing cluster.
  *
  * @param config the result of the properties and the customizers. A property that it doesn't reflect is not in use
  */
@@ -39,10 +40,21 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
                         inUse("founders", cluster.founders(), hasFounders() ? config.founders() : List.of()))
                 .flatMap(each -> each)
                 .toList();
-        if (!flawed.isEmpty() && !clusterExists()) {
-            throw flawed.getFirst().failure();
+        if (!flawed.isEmpty()) {
+            checkCluster(flawed);
         }
-        flawed.forEach(each -> each.tolerate("Casty keeps using it, because the cluster already exists"));
+    }
+
+    private void checkCluster(List<LiteralValue> flawed) {
+        if (clusterExists()) {
+            flawed.forEach(each -> each.tolerate("Casty keeps using it, because the cluster already exists"));
+            return;
+        }
+        var placeholder = flawed.stream().filter(LiteralValue::hasPlaceholder).findFirst();
+        if (placeholder.isPresent() || intendedClusterExists()) {
+            throw placeholder.orElse(flawed.getFirst()).failure();
+        }
+        flawed.forEach(each -> each.tolerate("Casty uses it for a new cluster"));
     }
 
     private boolean hasFounders() {
@@ -85,7 +97,17 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
         if (config.journal() instanceof SharedJournal shared) {
             return ClusterSystem.existsIn(shared, config.clusterId());
         }
-        return hasStoredData() || config.seeds().stream().anyMatch(ClusterValueCheck::isRunning);
+        return hasStoredData() || config.seeds().stream().anyMatch(each -> isRunning(each.host(), each.port()));
+    }
+
+    /** Returns whether the values would select an existing cluster without their quotes and whitespace. */
+    private boolean intendedClusterExists() {
+        if (config.journal() instanceof SharedJournal shared) {
+            return ClusterSystem.existsIn(shared, LiteralValue.stripped(config.clusterId()));
+        }
+        return Stream.concat(config.seeds().stream(), hasFounders() ? config.founders().stream() : Stream.empty())
+                .filter(each -> LiteralValue.flawOf(each.host()).isPresent())
+                .anyMatch(each -> isRunning(LiteralValue.stripped(each.host()), each.port()));
     }
 
     private boolean hasStoredData() {
@@ -98,9 +120,9 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
         }
     }
 
-    private static boolean isRunning(NodeAddress seed) {
+    private static boolean isRunning(String host, int port) {
         try {
-            return Stream.of(InetAddress.getAllByName(seed.host())).anyMatch(each -> accepts(each, seed.port()));
+            return Stream.of(InetAddress.getAllByName(host)).anyMatch(each -> accepts(each, port));
         } catch (UnknownHostException e) {
             return false;
         }

@@ -85,7 +85,7 @@ final class ConfigurationCheck implements InitializingBean {
         }
         var path = properties.dashboard().path();
         if (isServed) {
-            LiteralValue.reject("casty.dashboard.path", path);
+            LiteralValue.rejectPlaceholder("casty.dashboard.path", path);
         }
         if (!path.matches("(/[^/*?{}]+)*")) {
             throw new InvalidConfigurationPropertyValueException(

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Keeps a {@link LiteralValue} in {@code casty.journal} from selecting a new, empty journal. */
+/** Keeps a {@link LiteralValue} in {@code casty.journal} from selecting an empty journal in place of an existing one. */
 final class JournalDirectory {
     private JournalDirectory() {}
 
@@ -26,10 +26,14 @@ final class JournalDirectory {
 
     static Journal journalAt(Path directory) {
         var flawed = LiteralValue.flawed("casty.journal", directory).orElse(null);
-        if (flawed != null && !hasJournal(directory)) {
-            return new Rejected(flawed);
-        } else if (flawed != null) {
+        if (flawed == null) {
+            return FileJournal.at(directory);
+        } else if (hasJournal(directory)) {
             flawed.tolerate("Casty keeps using the journal in that directory. Move it before you correct the property");
+        } else if (flawed.hasPlaceholder() || hasJournal(Path.of(LiteralValue.stripped(flawed.value())))) {
+            return new Rejected(flawed);
+        } else {
+            flawed.tolerate("Casty creates a journal in that directory. Move it before you correct the property");
         }
         return FileJournal.at(directory);
     }

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  */
 record LiteralValue(String property, String value, String flaw) {
     private static final Logger LOG = LoggerFactory.getLogger(LiteralValue.class);
+    private static final String PLACEHOLDER = "a placeholder that can't be resolved";
 
     /** Returns empty if the value is null or has no flaw. */
     static Optional<LiteralValue> flawed(String property, @Nullable Object value) {
@@ -24,7 +25,7 @@ record LiteralValue(String property, String value, String flaw) {
 
     static Optional<String> flawOf(String value) {
         if (value.matches("(?s).*\\$\\{.*}.*")) {
-            return Optional.of("a placeholder that can't be resolved");
+            return Optional.of(PLACEHOLDER);
         } else if (!value.equals(value.strip())) {
             return Optional.of("leading or trailing whitespace");
         }
@@ -37,6 +38,26 @@ record LiteralValue(String property, String value, String flaw) {
         if (flawed.isPresent()) {
             throw flawed.get().failure();
         }
+    }
+
+    /** Throws if the value has an unresolved placeholder, and warns about quotes and whitespace. */
+    static void rejectPlaceholder(String property, @Nullable Object value) {
+        flawed(property, value).ifPresent(each -> {
+            if (each.hasPlaceholder()) {
+                throw each.failure();
+            }
+            each.tolerate("Correct it");
+        });
+    }
+
+    /** Returns a value without the quotes and whitespace around it. */
+    static String stripped(String value) {
+        return value.replaceAll("^[\\p{javaWhitespace}\"']+|[\\p{javaWhitespace}\"']+$", "");
+    }
+
+    /** If so, the intended value is unknown, and nothing can show that the literal one is harmless. */
+    boolean hasPlaceholder() {
+        return flaw.equals(PLACEHOLDER);
     }
 
     InvalidConfigurationPropertyValueException failure() {

@@ -19,7 +19,7 @@ final class RepairOperators {
             operators = withToken(operators, each.getKey(), each.getValue());
         }
         for (var user : repair.users()) {
-            LiteralValue.reject("casty.repair.users", user);
+            LiteralValue.rejectPlaceholder("casty.repair.users", user);
             operators = operators.withUser(user);
         }
         return operators;

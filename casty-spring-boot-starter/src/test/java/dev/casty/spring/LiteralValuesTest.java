@@ -73,13 +73,33 @@ class LiteralValuesTest {
                 ClusterConfig.local().clusterId(ID).port(0).journal(journal).build());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {ID + "/states", "states ", "states'"})
-    void aNewJournalIsNotCreatedUnderALiteralName(String name) {
-        assertRejected(contexts, "casty.journal", folder + "/" + name);
-        assertRejected(nodes, "casty.journal", folder + "/" + name);
+    @Test
+    void aNewJournalIsNotCreatedUnderAPlaceholder() {
+        assertRejected(contexts, "casty.journal", folder + "/" + ID + "/states");
+        assertRejected(nodes, "casty.journal", folder + "/" + ID + "/states");
 
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s ", "%s'", "\"%s\"", "'%s' "})
+    void aNewJournalIsNotCreatedInPlaceOfTheIntendedOne(String format) {
+        var intended = folder.resolve("states");
+        FileJournal.at(intended).open().close();
+
+        assertRejected(contexts, "casty.journal", format.formatted(intended));
+        assertRejected(nodes, "casty.journal", format.formatted(intended));
+
+        assertThat(Path.of(format.formatted(intended))).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"states ", "states'"})
+    void aFirstJournalIsCreatedUnderALiteralNameWithAWarning(String name, CapturedOutput output) {
+        assertStarts(contexts, "casty.journal", folder + "/" + name);
+
+        assertThat(folder.resolve(name)).isNotEmptyDirectory();
+        assertThat(output).contains("The value of casty.journal has", "Casty creates a journal in that directory");
     }
 
     @Test
@@ -129,12 +149,29 @@ class LiteralValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"id," + ID, "id,'shop '", "id,\"shop\"", "host," + ID, "advertised-host," + ID, "seeds," + ID})
-    void aNewClusterIsNotFoundedWithALiteralValue(String name, String value) {
+    @CsvSource({"id," + ID, "host," + ID, "advertised-host," + ID, "seeds," + ID})
+    void aNewClusterIsNotFoundedWithAPlaceholder(String name, String value) {
         var durable = nodes.withPropertyValues("casty.journal=" + folder, "casty.cluster.insecure=true");
 
         assertRejected(durable, "casty.cluster." + name, value);
         assertRejected(durable, "casty.cluster." + name, value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop ", "\"shop\""})
+    void aFirstClusterIsFoundedWithALiteralIdAndAWarning(String id, CapturedOutput output) {
+        assertStarts(nodes.withPropertyValues("casty.journal=" + folder), "casty.cluster.id", id);
+
+        assertThat(output).contains("The value of casty.cluster.id has", "Casty uses it for a new cluster");
+    }
+
+    @Test
+    void aNewClusterIsNotFoundedWhileTheIntendedSeedIsRunning() {
+        try (var seed = startNode(new MemoryJournal())) {
+            var insecure = nodes.withPropertyValues("casty.cluster.insecure=true");
+
+            assertRejected(insecure, "casty.cluster.seeds", "'" + seed.address());
+        }
     }
 
     @Test
@@ -162,14 +199,17 @@ class LiteralValuesTest {
     }
 
     @Test
-    void aDashboardPathOrAnOperatorWithALiteralValueIsReported() {
+    void aDashboardPathOrAnOperatorWithALiteralValueIsReported(CapturedOutput output) {
         assertRejected(contexts.withPropertyValues("casty.repair.enabled=true"), "casty.repair.users", ID);
+        assertStarts(contexts.withPropertyValues("casty.repair.enabled=true"), "casty.repair.users", "'ada'");
         new WebApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(CastyAutoConfiguration.class, DashboardAutoConfiguration.class))
                 .withPropertyValues("casty.dashboard.enabled=true")
                 .withInitializer(set("casty.dashboard.path", "/casty "))
-                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("casty.dashboard.path"));
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).contains("The value of casty.repair.users has", "The value of casty.dashboard.path has");
     }
 
     @Test
@@ -186,6 +226,10 @@ class LiteralValuesTest {
             assertRejected(clustered, "casty.postgres.schema", ID);
             assertRejected(clustered, "casty.cluster.id", ID);
             assertRejected(clustered, "casty.cluster.id", ID);
+            var other = clustered.withPropertyValues("casty.postgres.schema=other");
+            assertStarts(other, "casty.cluster.id", "shop");
+            assertRejected(other, "casty.cluster.id", "shop ");
+            assertStarts(clustered.withPropertyValues("casty.postgres.schema=fresh"), "casty.cluster.id", "shop ");
             startNode(PostgresJournal.at(server.url())).close();
             assertStarts(clustered, "casty.cluster.id", ID);
             assertStarts(
