@@ -27,6 +27,7 @@ import dev.casty.processor.read.element.ParameterNames;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.type.UntrackedExceptions;
+import dev.casty.processor.report.DiagnosticFormatter;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
@@ -135,7 +136,7 @@ final class ClassProcessor {
 
     /** Missing parameter names come alone, because they would cause misleading errors about fields. */
     private List<Violation> violationsOf(TypeElement type, ActorModel actor, Compilation compilation) {
-        if (storesOrSends(actor, compilation) && ParameterNames.areMissingIn(compilation, type)) {
+        if (actor.durability() instanceof Durable && ParameterNames.areMissingIn(compilation, type)) {
             return List.of(MissingParameterNames.in(actor.declaration()));
         }
         if (ParameterNames.areMissingInOperationsOf(compilation, type)) {
@@ -226,6 +227,10 @@ final class ClassProcessor {
     /** The notes have no position, because tools would show a positioned note as a problem in the class. */
     private void reportNotes(TypeElement type, ActorModel actor, Compilation compilation) {
         reporter.warn(KotlinWarnings.of(actor));
+        if (compilation.isClustered() && ParameterNames.areMissingIn(compilation, type)) {
+            // A note, because @SuppressWarnings is not in the class file either, and -Werror would fail the build.
+            note(DiagnosticFormatter.of(MissingParameterNames.inCluster(actor.declaration())));
+        }
         implicitDefaults.add(type, actor);
         Generator.hints(actor).forEach(this::note);
         if (tool.isIncremental() && storesOrSends(actor, compilation)) {

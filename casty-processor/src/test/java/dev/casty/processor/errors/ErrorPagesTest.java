@@ -90,6 +90,23 @@ class ErrorPagesTest {
     }
 
     @Test
+    void aNonDurableActorNeedsNoParameterNamesInACluster() {
+        var greeter = """
+            import dev.casty.annotation.*;
+            @Actor
+            final class Greeter {
+                record Greet() {}
+                private final String name;
+                Greeter(String name) { this.name = name; }
+                @On String greet(Greet greet) { return name; }
+            }
+            """;
+
+        assertThat(new UserCode(List.of(greeter)).withCluster().againFromClassFiles(folder, "-g:none"))
+                .isEmpty();
+    }
+
+    @Test
     void anOperationNeedsItsParameterNamesEvenIfNothingIsStored() {
         var code = ErrorPage.of(Code.OPERATION_TAKES_ITS_MESSAGE).fixed();
 

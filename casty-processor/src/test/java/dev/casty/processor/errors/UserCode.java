@@ -79,7 +79,9 @@ record UserCode(List<String> files, Optional<String> schema) {
         javac(folder, option);
         var classes = folder.resolve("classes").toString();
         var classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
-        var names = files.stream().map(text -> first(TYPE, text)).toList();
+        var names = files.stream()
+                .map(text -> (first(PACKAGE, text) + "." + first(TYPE, text)).replaceFirst("^\\.", ""))
+                .toList();
         var found = new DiagnosticCollector<JavaFileObject>();
         JAVAC.getTask(null, null, found, List.of("-proc:only", "-classpath", classPath, "-d", classes), names, null)
                 .call();

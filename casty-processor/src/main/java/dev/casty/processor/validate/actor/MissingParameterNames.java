@@ -13,6 +13,10 @@ public final class MissingParameterNames {
                 type, "the names of a constructor's parameters are stored and sent, and decide which fields are state");
     }
 
+    public static Violation inCluster(Declaration actor) {
+        return of(actor, "nodes send the names of a constructor's parameters, so all of them must run this same build");
+    }
+
     public static Violation inOperationsOf(Declaration actor) {
         return of(actor, "the parameters of an operation name the components of its record, which are stored and sent");
     }
