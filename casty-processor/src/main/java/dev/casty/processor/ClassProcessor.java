@@ -13,9 +13,11 @@ import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.HiddenOverload;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.ActorReader;
+import dev.casty.processor.read.HiddenOverloadReader;
 import dev.casty.processor.read.ProjectionReader;
 import dev.casty.processor.read.SagaReader;
 import dev.casty.processor.read.UnionReader;
@@ -27,6 +29,7 @@ import dev.casty.processor.read.element.ParameterNames;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.type.UntrackedExceptions;
+import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DiagnosticFormatter;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Reporter;
@@ -38,6 +41,7 @@ import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.ReservedMethodCheck;
 import dev.casty.processor.validate.SagaValidator;
 import dev.casty.processor.validate.actor.MissingParameterNames;
+import dev.casty.processor.validate.handler.HiddenOverloads;
 import dev.casty.processor.validate.operation.MissedReplyError;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.util.ArrayList;
@@ -45,6 +49,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -105,6 +110,7 @@ final class ClassProcessor {
         }
         var violations = violationsOf(type, actor, compilation);
         if (actor.resolved()) {
+            warnAboutHiddenOverloads(type, compilation);
             ActorWarnings.report(compilation, type, actor, reporter);
         }
         var isValid = actor.resolved() && violations.isEmpty();
@@ -123,7 +129,9 @@ final class ClassProcessor {
         Supplier<List<GeneratedFile>> files = () -> Generator.generate(actor, isValid, sharedCodecs);
         var operations = actor.operations();
         // A class that only waits for Lombok keeps this file too, because ECJ would forget one that nothing has missed.
-        boolean isAwaited = operations.isResolved() && (isComplete || !actor.resolved());
+        boolean isAwaited = operations.isResolved()
+                && (isComplete || !actor.resolved())
+                && errors.stream().noneMatch(each -> each.code() == Code.HIDDEN_OVERLOAD);
         return new ClassResult(
                 actor.declaration(),
                 isComplete,
@@ -143,12 +151,29 @@ final class ClassProcessor {
             return List.of(MissingParameterNames.inOperationsOf(actor.declaration()));
         }
         return Stream.of(
+                        hiddenOverloads(type, compilation, HiddenOverload::isOperation),
                         actorValidator.validate(actor),
                         collisions.add(actor, compilation),
                         limitValidator.validate(actor),
                         missedReplies(type, actor, compilation))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Only a warning, because a program that never needs the method works. A hidden operation is an error. */
+    private void warnAboutHiddenOverloads(TypeElement type, Compilation compilation) {
+        if (Sagas.behind(type).isEmpty()) { // otherwise the saga has had the warning
+            reporter.warn(hiddenOverloads(type, compilation, each -> !each.isOperation()));
+        }
+    }
+
+    private static List<Violation> hiddenOverloads(
+            TypeElement type, Compilation compilation, Predicate<HiddenOverload> condition) {
+        return new HiddenOverloadReader(compilation, type)
+                .read().stream()
+                        .filter(condition)
+                        .map(HiddenOverloads::describe)
+                        .toList();
     }
 
     private static List<Violation> missedReplies(TypeElement type, ActorModel actor, Compilation compilation) {
@@ -166,6 +191,9 @@ final class ClassProcessor {
 
     private ClassResult processProjection(TypeElement type, Compilation compilation) {
         var projection = ProjectionReader.read(compilation, type);
+        if (projection.resolved()) {
+            warnAboutHiddenOverloads(type, compilation);
+        }
         var violations = projection.resolved() ? projectionValidator.validate(projection) : List.<Violation>of();
         var isValid = projection.resolved() && violations.isEmpty();
         if (isValid) {
@@ -191,6 +219,7 @@ final class ClassProcessor {
         if (ParameterNames.areMissingIn(compilation, type)) {
             violations.add(MissingParameterNames.in(saga.declaration()));
         } else if (saga.resolved()) {
+            warnAboutHiddenOverloads(type, compilation);
             violations.addAll(SagaValidator.validate(saga));
             ElementFilter.methodsIn(type.getEnclosedElements()).stream()
                     .flatMap(each -> LimitReader.read(each, Origin.of(each)).stream())

@@ -92,6 +92,7 @@ public final class ActorReader {
     /** Without {@code withPeers}, omits the parts that refer to other actors, which may in turn refer to this one. */
     private ActorModel read(boolean withPeers) {
         types.recordUse(actor);
+        new HiddenOverloadReader(compilation, actor).await(types);
         types.markUnresolvedUnless(hierarchy.isResolved());
         var methods = new MethodReader(compilation, types, actor, context);
         var members = Members.of(compilation.elements(), actor, hierarchy);

@@ -65,6 +65,7 @@ public final class ProjectionReader {
     }
 
     private ProjectionModel read(AnnotationMirror annotation) {
+        new HiddenOverloadReader(compilation, type).await(types);
         var members = Members.of(compilation.elements(), type, TypeHierarchy.of(type));
         var handlers = Members.annotated(members, KnownTypes.ON)
                 .map(each -> handler(each.method()))

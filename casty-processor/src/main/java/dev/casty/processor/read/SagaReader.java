@@ -91,6 +91,7 @@ public final class SagaReader {
 
     private SagaModel read() {
         types.recordUse(saga);
+        new HiddenOverloadReader(compilation, saga).await(types);
         var steps = new ArrayList<SagaModel.Step>();
         for (var method : declared) {
             for (var kind : SagaModel.Kind.values()) {

@@ -32,6 +32,7 @@ public enum Code {
 
     REPLY_MISSES_OPERATION("0124", "An operation looks like the handler of a delivery's reply"),
     INHERITED_OPERATIONS("0125", "An actor inherits operations"),
+    HIDDEN_OVERLOAD("0126", "An overload hides an annotated method"),
     UNENCODABLE_STATE("0201", "A durable field is not serializable"),
     PRIVATE_STATE("0202", "A durable field is private"),
     UNKNOWN_EXCLUDE("0203", "An excluded field does not exist"),

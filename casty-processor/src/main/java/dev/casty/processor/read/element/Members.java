@@ -5,11 +5,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
@@ -61,7 +68,7 @@ public final class Members {
     private void add(ExecutableElement method) {
         var sameName = byName.computeIfAbsent(method.getSimpleName().toString(), any -> new ArrayList<>());
         for (var each : sameName) {
-            if (elements.overrides(each.method(), method, type)) {
+            if (overrides(each.method(), method)) {
                 each.declarations().add(method);
                 return;
             }
@@ -69,5 +76,36 @@ public final class Members {
         var member = new Member(method, new ArrayList<>(List.of(method)));
         members.add(member);
         sameName.add(member);
+    }
+
+    /** For javac, a type that has yet to be generated equals every other, so an overload would count as an override. */
+    private boolean overrides(ExecutableElement method, ExecutableElement inherited) {
+        return !Objects.equals(method.getEnclosingElement(), inherited.getEnclosingElement())
+                && elements.overrides(method, inherited, type)
+                && IntStream.range(0, method.getParameters().size())
+                        .noneMatch(at -> differByName(
+                                method.getParameters().get(at).asType(),
+                                inherited.getParameters().get(at).asType()));
+    }
+
+    private static boolean differByName(TypeMirror first, TypeMirror second) {
+        if (first instanceof ArrayType one && second instanceof ArrayType other) {
+            return differByName(one.getComponentType(), other.getComponentType());
+        }
+        return (first.getKind() == TypeKind.ERROR || second.getKind() == TypeKind.ERROR)
+                && simpleNameOf(first)
+                        .flatMap(one -> simpleNameOf(second).filter(other -> !other.equals(one)))
+                        .isPresent();
+    }
+
+    /** Returns empty for a type variable, and for {@code <any>}, javac 21's name for an unresolved generic type. */
+    private static Optional<String> simpleNameOf(TypeMirror type) {
+        if (type instanceof DeclaredType declared) {
+            var name = declared.asElement().getSimpleName().toString();
+            return Optional.of(name.substring(name.lastIndexOf('.') + 1)).filter(SourceVersion::isName);
+        }
+        return type.getKind() == TypeKind.TYPEVAR
+                ? Optional.empty()
+                : Optional.of(type.getKind().name());
     }
 }

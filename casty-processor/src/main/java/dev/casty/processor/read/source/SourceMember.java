@@ -71,6 +71,22 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
         return kind == Kind.OTHER && tokens.is(tokens.find("{") - 1, record);
     }
 
+    /** An annotation as it is written in the source. */
+    public record Annotation(String simpleName, boolean hasArguments) {}
+
+    /** Returns the annotations of this method itself, without those in its parameters and its body. */
+    public List<Annotation> annotations() {
+        var found = new ArrayList<Annotation>();
+        for (int i = 0; i < tokens.size() && !tokens.is(i, "(", "{"); i = next(tokens, i)) {
+            if (tokens.is(i, "@")) {
+                var annotation = tokens.slice(i, next(tokens, i));
+                int open = annotation.find("(");
+                found.add(new Annotation(annotation.at(open - 1), open + 2 < annotation.size()));
+            }
+        }
+        return found;
+    }
+
     public boolean hasAnnotation(String simpleName) {
         return tokens.indexesOf(simpleName)
                 .anyMatch(each -> tokens.is(each - 1, "@") || tokens.is(each - 2, "annotation"));
