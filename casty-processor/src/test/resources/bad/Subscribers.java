@@ -1,5 +1,6 @@
 // expect: CASTY-0745 | @Subscribes(Prices.class) // forgetful | has no handler for the event Closed | @Ignores
 // expect: CASTY-0745 | @Subscribes(Prices.class) // operation | has no handler for the event Changed
+// expect: CASTY-0745 | @Subscribes(Prices.class) // emitted | has no handler for the event Changed | @On(Emitted.class)
 // expect: CASTY-0785 | @Subscribes(Prices.class) // endless | has no handler for SubscriptionEnded
 // expect: CASTY-0785 | @Subscribes(Endless.class) | it is not an @Actor with @Emits
 // expect: CASTY-0785 | @Subscribes(String.class) | it is not an @Actor with @Emits
@@ -46,6 +47,17 @@ final class Subscribers {
     static final class Operations {
         @On
         void changed(int cents) {}
+
+        @On(SubscriptionEnded.class)
+        void ended(SubscriptionEnded end) {}
+    }
+
+    @Actor(methods = true)
+    @Ignores(Closed.class)
+    @Subscribes(Prices.class) // emitted
+    static final class OperationForEmitted {
+        @On
+        void changed(Emitted<Changed> event) {}
 
         @On(SubscriptionEnded.class)
         void ended(SubscriptionEnded end) {}

@@ -1,6 +1,7 @@
 package dev.casty.processor.validate.hosting;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.hosting.SubscriptionModel;
 import dev.casty.processor.report.Code;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 /** Checks that a subscriber handles or ignores every event, and handles the end of a subscription. */
 public final class SubscriptionRule implements Rule<ActorModel> {
     private static final ClassName ENDED = ClassName.get("dev.casty.topic", "SubscriptionEnded");
+    private static final ClassName EMITTED = ClassName.get("dev.casty.stream", "Emitted");
 
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -39,7 +41,18 @@ public final class SubscriptionRule implements Rule<ActorModel> {
                                 subscription.origin(),
                                 actor.label() + " has no handler for the event " + event)
                         .help("add a method with @On(" + event + ".class) to " + actor.label()
-                                + ", or list the event in its @Ignores"));
+                                + ", or list the event in its @Ignores"
+                                + (hasOperationForEmitted(actor)
+                                        ? ". A method that takes Emitted needs @On(Emitted.class),"
+                                                + " because a plain @On makes it an operation"
+                                        : "")));
+    }
+
+    private static boolean hasOperationForEmitted(ActorModel actor) {
+        return actor.operations().operations().stream()
+                .flatMap(each -> each.arguments().stream())
+                .anyMatch(each -> each.type() instanceof ParameterizedTypeName type
+                        && type.rawType().equals(EMITTED));
     }
 
     private static Violation missingEnd(SubscriptionModel subscription, ActorModel actor) {
