@@ -49,7 +49,7 @@ public final class ReadmeBenchmark {
             System.out.println("== after run " + run + "\n" + figures.markdown());
         }
         if (!quick) {
-            fill(page.getParent().resolveSibling("README.md"), FIGURES, figures.markdown());
+            fill(page.resolveSibling("../README.md").normalize(), FIGURES, figures.markdown());
             fill(page, ORIGIN, origin.markdown());
         }
     }
