@@ -1,7 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.HiddenOverload;
+import dev.casty.processor.model.declaration.HiddenOverload;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;

@@ -1,6 +1,6 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.model.HiddenOverload;
+import dev.casty.processor.model.declaration.HiddenOverload;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 

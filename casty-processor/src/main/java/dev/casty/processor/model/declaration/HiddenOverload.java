@@ -1,6 +1,4 @@
-package dev.casty.processor.model;
-
-import dev.casty.processor.model.declaration.Origin;
+package dev.casty.processor.model.declaration;
 
 /**
  * An annotated method that javac withholds from annotation processors.
