@@ -85,7 +85,8 @@ class FileWatchTest {
     void aJournalWhoseDirectoryIsGoneStops() throws IOException {
         Files.move(directory, parent.resolve("trash"));
 
-        assertStops("journal was removed or renamed while the journal was open");
+        // A check that is already past the directory names the segment instead.
+        assertStops("was removed or renamed while the journal was open");
     }
 
     @Test
