@@ -4,9 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -16,7 +13,6 @@ import java.net.UnknownHostException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** The dashboard's embedded HTTP or HTTPS server, based on the JDK's {@link HttpServer}. */
@@ -66,20 +62,7 @@ public final class DashboardServer implements AutoCloseable {
     private static @Nullable SSLContext tlsOf(ServerSettings settings) {
         var certificate = settings.certificate();
         var key = settings.key();
-        if (certificate == null || key == null) {
-            return null;
-        }
-        try {
-            var context = SslContextBuilder.forServer(certificate.toFile(), key.toFile())
-                    .sslProvider(SslProvider.JDK)
-                    .build();
-            return ((JdkSslContext) context).context();
-        } catch (SSLException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the dashboard can't use the certificate " + certificate + " with the key " + key + ": "
-                            + e.getMessage(),
-                    e);
-        }
+        return certificate == null || key == null ? null : ServerTls.load(certificate, key);
     }
 
     private static HttpServer open(InetAddress host, int port, @Nullable SSLContext tls) {

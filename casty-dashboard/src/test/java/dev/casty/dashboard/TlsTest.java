@@ -1,0 +1,97 @@
+package dev.casty.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorSystem;
+import dev.casty.cluster.certificates.CertificateAuthority;
+import dev.casty.cluster.certificates.Credentials;
+import dev.casty.cluster.certificates.HostName;
+import dev.casty.cluster.certificates.Validity;
+import dev.casty.depth.CapturedLog;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the dashboard over HTTPS. */
+class TlsTest {
+    private static final String WARNING = "failed a test of its TLS handshake";
+
+    private final Validity validity =
+            new Validity(Instant.now().minus(Duration.ofDays(1)), Instant.now().plus(Duration.ofDays(1)));
+    private final CertificateAuthority authority = CertificateAuthority.create("shop", validity);
+    private final Credentials own = issue();
+
+    @AutoClose
+    private final ActorSystem system = ActorSystem.create();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aClientThatTrustsTheAuthorityIsServed() throws Exception {
+        try (var log = new CapturedLog();
+                var dashboard = start(own.keyPem());
+                var client = HttpClient.newBuilder().sslContext(trusting()).build()) {
+            var response =
+                    client.send(HttpRequest.newBuilder(dashboard.address()).build(), BodyHandlers.ofString());
+
+            assertThat(dashboard.address()).hasScheme("https");
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(log.messages()).noneMatch(each -> each.contains(WARNING));
+        }
+    }
+
+    @Test
+    void theKeyOfAnotherCertificateIsReported() throws IOException {
+        try (var log = new CapturedLog()) {
+            start(issue().keyPem()).close();
+
+            assertThat(log.messages()).anySatisfy(each -> assertThat(each).contains(WARNING, "node.key", "node.pem"));
+        }
+    }
+
+    @Test
+    void aFileWithoutAKeyFailsTheStart() {
+        assertThatThrownBy(() -> start(own.certificatePem()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("node.key");
+    }
+
+    private Credentials issue() {
+        return authority.issue("node", List.of(HostName.dns("localhost")), validity);
+    }
+
+    private Dashboard start(String keyPem) throws IOException {
+        return Dashboard.builder()
+                .bind("localhost", 0)
+                .tls(
+                        Files.writeString(folder.resolve("node.pem"), own.certificatePem()),
+                        Files.writeString(folder.resolve("node.key"), keyPem))
+                .start(system);
+    }
+
+    private SSLContext trusting() throws GeneralSecurityException, IOException {
+        var store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        store.setCertificateEntry("authority", authority.credentials().certificate());
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        var context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+}
