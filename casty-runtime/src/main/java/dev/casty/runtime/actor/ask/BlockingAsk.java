@@ -82,8 +82,9 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     static String timeoutMessage(Ask ask, Duration timeout) {
         return ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + " within "
                 + timeout.toMillis()
-                + " ms. It may be slow, may have put off its reply, or may be in a deadlock that Casty can't see, such"
-                + " as one through a lock or CompletableFuture.allOf. Take a thread dump before you raise the timeout";
+                + " ms. It may be slow or unreachable, may have put off its reply, or may be in a deadlock that Casty"
+                + " can't see, such as one through a lock or CompletableFuture.allOf. Check health() and take a thread"
+                + " dump before you raise the timeout";
     }
 
     /** Converts a timeout so that it can be added to a point in time. */
