@@ -10,6 +10,7 @@ import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.release.Style;
+import dev.casty.tests.guarantees.subscriptions.ListenerLog;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Unexpected;
 import java.time.Duration;
@@ -36,6 +37,7 @@ public final class World {
     private final Map<Integer, Integer> handlerFailures = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> callFailures = new ConcurrentHashMap<>();
     private final JobLog jobs = new JobLog();
+    private final ListenerLog subscribers = new ListenerLog();
     private final AtomicInteger callers = new AtomicInteger();
     private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
     private final Map<Object, List<Cancellable>> timers = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -67,6 +69,10 @@ public final class World {
 
     public JobLog jobs() {
         return jobs;
+    }
+
+    public ListenerLog subscribers() {
+        return subscribers;
     }
 
     ReleaseLoader loader(Release release) {

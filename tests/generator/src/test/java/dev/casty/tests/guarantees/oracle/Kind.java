@@ -168,7 +168,7 @@ public enum Kind {
      */
     POOL_MISHANDLED(40),
 
-    /** A subscriber's events differ from the committed ones, or its subscription has ended without a reason. */
+    /** A subscriber's events differ from the committed ones, or its subscription has ended or paused without a reason. */
     SUBSCRIPTION_MISHANDLED(41);
 
     private final int rule;

@@ -111,7 +111,7 @@ public final class Generator {
             case BANK -> ErrandGenerator.addTo(program, permittedFaults);
             case RESPAWN -> RespawnGenerator.addTo(program);
             case POOLS -> JobGenerator.addTo(program);
-            case SUBSCRIPTIONS -> SubscriptionGenerator.addTo(program);
+            case SUBSCRIPTIONS -> SubscriptionGenerator.addTo(program, permittedFaults);
             case SCHEDULES -> ScheduleGenerator.addTo(program);
             default -> throw new IllegalArgumentException(feature + " is not a layer");
         };

@@ -58,6 +58,7 @@ public final class Listener {
     @On
     void news(Emitted<Topic.News> news, ListenerContext ctx) {
         int number = news.event().number();
+        world.subscribers().onEvent(key, number);
         events.add(number);
         position = news.position();
         if ((number + key) % EVENTS_PER_PAUSE == 0) {
@@ -72,6 +73,7 @@ public final class Listener {
 
     @On
     void ended(SubscriptionEnded end) {
+        world.subscribers().onEnd(key);
         endings.add(end.cause().orElse("the topic was deleted"));
     }
 
