@@ -1,5 +1,7 @@
 package dev.casty.runtime.classfile.escape;
 
+import dev.casty.runtime.classfile.ClassFiles;
+import dev.casty.runtime.classfile.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -2,7 +2,9 @@ package dev.casty.runtime.classfile.escape;
 
 import dev.casty.runtime.classfile.ClassFile;
 import dev.casty.runtime.classfile.ClassFile.FieldRef;
+import dev.casty.runtime.classfile.ClassFiles;
 import dev.casty.runtime.classfile.Instruction;
+import dev.casty.runtime.classfile.Method;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;

@@ -6,6 +6,7 @@ import static dev.casty.runtime.classfile.escape.Origins.OPERANDS;
 import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
 
 import dev.casty.runtime.classfile.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.ClassFiles;
 import dev.casty.runtime.classfile.Descriptors;
 import dev.casty.runtime.classfile.Instruction.Dispatch;
 import dev.casty.runtime.classfile.Instruction.Invoke;
@@ -51,10 +52,6 @@ final class JdkCalls {
 
     private JdkCalls() {}
 
-    static boolean isJdk(String owner) {
-        return owner.startsWith("java/");
-    }
-
     static boolean isInCollectionsPackage(String type) {
         return type.startsWith(COLLECTIONS_PACKAGE);
     }
@@ -73,7 +70,7 @@ final class JdkCalls {
 
     /** The JDK's own call sites concatenate, match patterns and implement records, all of which only read. */
     static Summary ofCallSite(MethodRef bootstrap) {
-        return new Summary(isJdk(bootstrap.owner()) ? NONE : OPERANDS, NONE, UNKNOWN);
+        return new Summary(ClassFiles.isJdk(bootstrap.owner()) ? NONE : OPERANDS, NONE, UNKNOWN);
     }
 
     static Summary of(Invoke call) {

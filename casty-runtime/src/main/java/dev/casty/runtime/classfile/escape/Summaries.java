@@ -5,9 +5,11 @@ import static dev.casty.runtime.classfile.escape.Origins.OPERANDS;
 import static dev.casty.runtime.classfile.escape.Origins.UNKNOWN;
 
 import dev.casty.runtime.classfile.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.ClassFiles;
 import dev.casty.runtime.classfile.Descriptors;
 import dev.casty.runtime.classfile.Instruction.Dispatch;
 import dev.casty.runtime.classfile.Instruction.Invoke;
+import dev.casty.runtime.classfile.Method;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -137,7 +139,7 @@ final class Summaries {
 
     private Summary ownEffects(Invoke call) {
         var owner = call.method().owner();
-        if (JdkCalls.isJdk(owner)) {
+        if (ClassFiles.isJdk(owner)) {
             return JdkCalls.of(call);
         }
         if (LOGGERS.contains(owner)) {

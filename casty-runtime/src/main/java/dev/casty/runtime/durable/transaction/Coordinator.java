@@ -148,13 +148,19 @@ final class Coordinator implements TransactionTarget {
     private void holdForQuery() {
         if (doom == null) {
             outsideBlock(() -> {
-                holdAll(participants, new Step.WaitForQuery());
+                participants.forEach(each -> hold(each, queryStepFor(each)));
                 if (attempt.followsQueued()) { // a confirmation waits for the participant's queued commits
                     participants.forEach(each -> require(each.perform(new Step.Confirm())));
                 }
                 return null;
             });
         }
+    }
+
+    /** A start hook that asks a later participant must run before that one is held, although it may create its actor. */
+    private Step queryStepFor(Enlistment participant) {
+        var later = participants.subList(participants.indexOf(participant) + 1, participants.size());
+        return later.stream().anyMatch(participant::mayAskAtStart) ? new Step.Wait() : new Step.WaitForQuery();
     }
 
     /** Lifts the block's restrictions for the coordinator's own requests, whose failure dooms the transaction. */
@@ -187,7 +193,7 @@ final class Coordinator implements TransactionTarget {
         Object reply = null;
         RuntimeException failure = null;
         try {
-            holdAll(participants.subList(0, participants.indexOf(participant)), new Step.Wait());
+            holdAll(participants.subList(0, participants.indexOf(participant)));
             asked.add(participant);
             var result = participant.perform(new Step.Handle(observed == null ? message : observed));
             isRefused = result instanceof Failed failed && failed.kind() == Kind.REFUSED;
@@ -203,11 +209,13 @@ final class Coordinator implements TransactionTarget {
         }
     }
 
-    private void holdAll(List<Enlistment> inKeyOrder, Step wait) {
-        for (var each : inKeyOrder) {
-            if (!each.isHeld()) {
-                require(each.perform(wait));
-            }
+    private void holdAll(List<Enlistment> inKeyOrder) {
+        inKeyOrder.forEach(each -> hold(each, new Step.Wait()));
+    }
+
+    private void hold(Enlistment participant, Step wait) {
+        if (!participant.isHeld()) {
+            require(participant.perform(wait));
         }
     }
 
@@ -284,7 +292,7 @@ final class Coordinator implements TransactionTarget {
      */
     private List<CommitEntry> confirm(Step step, EarlierRun expected) {
         if (attempt.hasId()) {
-            holdAll(participants, new Step.Wait());
+            holdAll(participants);
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
         var inOrder = new LinkedHashSet<>(asked);

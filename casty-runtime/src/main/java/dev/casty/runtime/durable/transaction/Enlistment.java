@@ -25,6 +25,7 @@ final class Enlistment {
     final String path;
     final ActorEndpoint endpoint;
 
+    private final GeneratedRef ref;
     private final Transactions transactions;
     private final Holds holds;
     private final Entrance entrance;
@@ -42,6 +43,7 @@ final class Enlistment {
     record Sent(Step step, CompletableFuture<Portable<StepResult>> result) {}
 
     Enlistment(Transactions transactions, Entrance entrance, GeneratedRef ref, Attempt attempt, long deadlineNanos) {
+        this.ref = ref;
         this.entrance = entrance;
         this.transactions = transactions;
         this.attempt = attempt;
@@ -55,6 +57,11 @@ final class Enlistment {
     /** Whether the participant's class declares this exception as a refusal. */
     boolean declares(RuntimeException thrown) {
         return format.type().isRefusal(thrown);
+    }
+
+    /** Whether this participant's start hook asks an actor of the other one's class. */
+    boolean mayAskAtStart(Enlistment other) {
+        return StartAsks.mayAsk(ref, other.ref);
     }
 
     boolean isHeld() {

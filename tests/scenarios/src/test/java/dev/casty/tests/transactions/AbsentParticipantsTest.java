@@ -88,6 +88,63 @@ class AbsentParticipantsTest {
         }
     }
 
+    /** Its names sort before those of the members. */
+    @Actor
+    @Durable
+    @Keyed("tx_guest")
+    @Prefix("AbsentGuest")
+    static final class Guest {
+        record Sponsor() {}
+
+        final int number;
+        int sponsorPoints;
+
+        Guest(int number) {
+            this.number = number;
+        }
+
+        @OnStart
+        void start(AbsentGuestContext ctx) {
+            sponsorPoints = rewardSponsor(ctx.system());
+        }
+
+        private int rewardSponsor(ActorSystem system) {
+            return member(system, number).ask(new Member.Add(1));
+        }
+
+        @On
+        int sponsor(Sponsor question) {
+            return sponsorPoints;
+        }
+    }
+
+    /** Like {@link Guest}, but doesn't wait for its sponsor. */
+    @Actor
+    @Durable
+    @Keyed("tx_caller")
+    @Prefix("AbsentCaller")
+    static final class Caller {
+        record Visits() {}
+
+        final int number;
+        int visits;
+
+        Caller(int number) {
+            this.number = number;
+        }
+
+        @OnStart
+        void start(AbsentCallerContext ctx) {
+            visits++;
+            member(ctx.system(), number).send(new Member.Add(1));
+        }
+
+        @On
+        int visits(Visits question) {
+            return visits;
+        }
+    }
+
     /** Every other transaction has an id. */
     private static TransactionBuilder transaction(ActorSystem system, int number) {
         var builder = system.transaction(member(system, number));
@@ -205,6 +262,35 @@ class AbsentParticipantsTest {
             });
 
             assertThat(member(system, 0).ask(new Member.Add(0))).isEqualTo(5);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStartHookThatAsksALaterParticipantRunsBeforeThatOneIsHeld(Storage storage) {
+        storage.run(app -> IntStream.range(0, MEMBERS).forEach(number -> {
+            var system = app.system();
+            var guest = AbsentGuestRef.of(system, number);
+            var member = member(system, number);
+
+            int sponsorPoints = system.transaction(guest, member).call(tx -> {
+                assertThat(exists(system, MEMBERS)).isFalse();
+                assertThat(member.within(tx).ask(new Member.Add(5))).isEqualTo(6);
+                return guest.within(tx).ask(new Guest.Sponsor());
+            });
+
+            assertThat(sponsorPoints).isOne();
+        }));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStartHookThatOnlySendsToAParticipantDoesNotRunForAQuery(Storage storage) {
+        storage.run(app -> {
+            var system = app.system();
+            var transaction = system.transaction(AbsentCallerRef.of(system, 0), member(system, 0));
+
+            transaction.run(tx -> assertThat(AbsentCallerRef.find(system, 0)).isEmpty());
         });
     }
 

@@ -1,8 +1,6 @@
-package dev.casty.runtime.classfile.escape;
+package dev.casty.runtime.classfile;
 
-import dev.casty.runtime.classfile.ClassFile;
 import dev.casty.runtime.classfile.ClassFile.MethodRef;
-import dev.casty.runtime.classfile.MethodBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -11,21 +9,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the class files of an application and its libraries, and keeps them for the duration of one analysis. */
-final class ClassFiles {
+public final class ClassFiles {
     private final Class<?> origin;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Map<MethodRef, MethodBody> bodies = new HashMap<>();
 
     /** The files are resources of {@code origin}. */
-    ClassFiles(Class<?> origin) {
+    public ClassFiles(Class<?> origin) {
         this.origin = origin;
     }
 
     /** Returns empty for a class of the JDK, an array type and a class without a file. */
-    Optional<ClassFile> find(String name) {
-        return JdkCalls.isJdk(name) || name.startsWith("[")
-                ? Optional.empty()
-                : files.computeIfAbsent(name, this::read);
+    public Optional<ClassFile> find(String name) {
+        return isJdk(name) || name.startsWith("[") ? Optional.empty() : files.computeIfAbsent(name, this::read);
+    }
+
+    public static boolean isJdk(String name) {
+        return name.startsWith("java/");
     }
 
     private Optional<ClassFile> read(String name) {
@@ -37,7 +37,7 @@ final class ClassFiles {
     }
 
     /** Returns a class and its superclasses, up to the first one that {@link #find} doesn't return. */
-    Stream<ClassFile> hierarchyOf(String name) {
+    public Stream<ClassFile> hierarchyOf(String name) {
         return Stream.iterate(
                         find(name),
                         Optional::isPresent,
@@ -46,19 +46,19 @@ final class ClassFiles {
     }
 
     /** Finds the method that a class declares or inherits from a superclass. */
-    Optional<Method> resolve(String owner, MethodRef called) {
+    public Optional<Method> resolve(String owner, MethodRef called) {
         return hierarchyOf(owner)
                 .flatMap(ClassFiles::methodsOf)
                 .filter(each -> each.matches(called))
                 .findFirst();
     }
 
-    static Stream<Method> methodsOf(ClassFile file) {
+    public static Stream<Method> methodsOf(ClassFile file) {
         return file.methods().map(each -> new Method(file, each));
     }
 
     /** The method must have code. */
-    MethodBody bodyOf(Method method) {
+    public MethodBody bodyOf(Method method) {
         return bodies.computeIfAbsent(
                 method.ref(), any -> method.owner().bodyOf(method.member()).orElseThrow());
     }
