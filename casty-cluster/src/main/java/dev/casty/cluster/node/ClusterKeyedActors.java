@@ -48,6 +48,11 @@ final class ClusterKeyedActors implements KeyedSystem {
         return wiring.targets.keyedTarget(scope.concat(name), key.type());
     }
 
+    /** Whether the application on this node has addressed an actor of this class by its key. */
+    boolean isInUse(KeyType<?> key) {
+        return scopes.containsKey(key);
+    }
+
     /** Returns the identity of a durable actor with an empty name. */
     private ShardedName storageScope(KeyType<?> key) {
         if (wiring.mode.sharesJournal()) {

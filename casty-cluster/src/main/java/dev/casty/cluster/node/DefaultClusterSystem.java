@@ -137,7 +137,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
         defaultFounders = new DefaultFounders(config, node, platform.callbacks());
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
         keyed = new ClusterKeyedActors(wiring, scopes, config.keyedScope(), platform);
-        keyedScope = new KeyedScopeCheck(wiring, config.keyedScope(), scopes.effective(config.keyedScope()), types);
+        keyedScope =
+                new KeyedScopeCheck(wiring, config.keyedScope(), scopes.effective(config.keyedScope()), types, keyed);
         roles = new RoleCoverage(wiring.roles, types, platform.clock());
         health = new NodeHealth(node, DefaultFounders.of(config), keyedScope::reasons, roles);
     }

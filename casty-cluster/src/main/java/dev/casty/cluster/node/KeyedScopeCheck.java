@@ -19,7 +19,12 @@ final class KeyedScopeCheck {
     private final NodeComponents wiring;
     private final @Nullable KeyedScopeMonitor monitor;
 
-    KeyedScopeCheck(NodeComponents wiring, ClusterScope configured, ClusterScope effective, TypeIndex types) {
+    KeyedScopeCheck(
+            NodeComponents wiring,
+            ClusterScope configured,
+            ClusterScope effective,
+            TypeIndex types,
+            ClusterKeyedActors keyed) {
         this.wiring = wiring;
         var keys = types.keys().stream().filter(each -> each.type().durable()).toList();
         var cluster = new KeyedScopeMonitor.Cluster(
@@ -30,7 +35,8 @@ final class KeyedScopeCheck {
                 () -> Instant.ofEpochMilli(wiring.local.wallMillis()));
         monitor = ReplicatedStorage.of(wiring.sharding)
                 .filter(any -> !keys.isEmpty())
-                .map(each -> new KeyedScopeMonitor(nameOf(configured), nameOf(effective), keys, each.census(), cluster))
+                .map(each -> new KeyedScopeMonitor(
+                        nameOf(configured), nameOf(effective), keys, keyed::isInUse, each.census(), cluster))
                 .orElse(null);
     }
 

@@ -2,6 +2,7 @@ package dev.casty.cluster.replicated.keys;
 
 import dev.casty.Health.Reason;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.replicated.keys.KeyedStateCensus.ScopedClass;
 import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
@@ -14,7 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,13 +38,18 @@ public final class KeyedScopeMonitor {
     private final ShardedName configured;
     private final Set<ShardedName> own;
     private final List<KeyType<?>> keys;
+    private final Predicate<KeyType<?>> isUsedByKey;
     private final KeyedStateCensus census;
     private final Cluster cluster;
 
     /** The peers with another scope, including dead ones that may return. */
     private final Map<Peer, ScopeAnnouncement> differing = new ConcurrentHashMap<>();
 
-    private final Set<Spawn> spawns = ConcurrentHashMap.newKeySet();
+    /** The explicit spawns in other scopes, which {@code keyedScope} doesn't govern. */
+    private final Set<ScopedClass> spawns = ConcurrentHashMap.newKeySet();
+
+    /** The classes that have states in other scopes, according to the last census. */
+    private volatile Set<ScopedClass> elsewhere = Set.of();
 
     /** The result of the last census, or null if there is nothing to compare. */
     private volatile @Nullable Map<ShardedName, Long> states;
@@ -65,9 +73,6 @@ public final class KeyedScopeMonitor {
             Consumer<Peer> announce,
             Supplier<Instant> clock) {}
 
-    /** A keyed class that the application spawns by name in a scope, which {@code keyedScope} then doesn't govern. */
-    private record Spawn(KeyType<?> key, ShardedName scope) {}
-
     /** The inputs of a census whose change makes it outdated. */
     private record Basis(int shards, int spawns, boolean hasDifferingPeers) {
         static final Basis NONE = new Basis(0, 0, false);
@@ -78,17 +83,20 @@ public final class KeyedScopeMonitor {
      *
      * @param effective the scope that replaces the configured one on a development node, or else the same
      * @param keys the application's durable keyed classes
+     * @param isUsedByKey whether this node has addressed a class by key; thread-safe
      */
     @SuppressWarnings("this-escape") // no peer announces itself before the node starts
     public KeyedScopeMonitor(
             ShardedName configured,
             ShardedName effective,
             List<KeyType<?>> keys,
+            Predicate<KeyType<?>> isUsedByKey,
             KeyedStateCensus census,
             Cluster cluster) {
         this.configured = configured;
         own = Set.copyOf(List.of(configured, effective));
         this.keys = keys;
+        this.isUsedByKey = isUsedByKey;
         this.census = census;
         this.cluster = cluster;
         isCounting = !basis().equals(Basis.NONE);
@@ -107,7 +115,7 @@ public final class KeyedScopeMonitor {
     /** Records an explicit spawn of a keyed class. Thread-safe. */
     public void onSpawn(KeyType<?> key, ShardedName scope) {
         if (!own.contains(scope)) {
-            spawns.add(new Spawn(key, scope));
+            spawns.add(new ScopedClass(key, scope));
         }
     }
 
@@ -129,7 +137,14 @@ public final class KeyedScopeMonitor {
     /** Without its own counts, a node could mistake a peer's few states for the majority. */
     private List<ScopeProblem> problems() {
         var known = states;
-        return known == null ? List.of() : ScopeProblem.findAll(configured, own, known, differingMembers());
+        return known == null
+                ? List.of()
+                : ScopeProblem.findAll(configured, own, known, differingMembers(), this::isNeeded);
+    }
+
+    /** Until the application addresses such a class by key, it may be one that spawns these actors by name. */
+    private boolean isNeeded(ShardedName scope) {
+        return elsewhere.stream().anyMatch(each -> each.scope().equals(scope) && isUsedByKey.test(each.key()));
     }
 
     private Map<Peer, ScopeAnnouncement> differingMembers() {
@@ -193,22 +208,28 @@ public final class KeyedScopeMonitor {
         counted = basis();
         var shards = census.shards();
         census.count(shards.stream().filter(each -> !isOwn(each)).toList(), this::keysIn, others -> {
+            elsewhere = Set.copyOf(others.keySet());
             if (others.isEmpty() && differing.isEmpty()) {
                 onCounted(null);
                 return;
             }
             census.count(shards.stream().filter(this::isOwn).toList(), this::keysIn, all -> {
                 all.putAll(others);
-                onCounted(Map.copyOf(all));
+                onCounted(byScope(all));
             });
         });
+    }
+
+    private static Map<ShardedName, Long> byScope(Map<ScopedClass, Long> counts) {
+        return counts.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(each -> each.getKey().scope(), Map.Entry::getValue, Long::sum));
     }
 
     private List<KeyType<?>> keysIn(ShardedName scope) {
         return spawns.isEmpty()
                 ? keys
                 : keys.stream()
-                        .filter(each -> !spawns.contains(new Spawn(each, scope)))
+                        .filter(each -> !spawns.contains(new ScopedClass(each, scope)))
                         .toList();
     }
 

@@ -38,6 +38,9 @@ public record KeyedStateCensus(
     private static final int SAMPLE_SIZE = 4;
     private static final int SHARDS_PER_TASK = 16;
 
+    /** The actors of one keyed class in one scope. */
+    record ScopedClass(KeyType<?> key, ShardedName scope) {}
+
     /** Returns the shards that may hold keyed states. */
     List<Shard> shards() {
         return storedShards.get().filter(each -> !each.isForSingletons()).toList();
@@ -49,29 +52,32 @@ public record KeyedStateCensus(
     }
 
     /**
-     * Counts the states in some shards, and reports the scopes that have any.
+     * Counts the states in some shards, and reports the classes that have any.
      *
      * @param classes returns the classes to count in a scope
      */
     void count(
             List<Shard> shards,
             Function<ShardedName, List<KeyType<?>>> classes,
-            Consumer<Map<ShardedName, Long>> done) {
+            Consumer<Map<ScopedClass, Long>> done) {
         countNext(shards.stream().sorted().iterator(), classes, new HashMap<>(), done);
     }
 
     private void countNext(
             Iterator<Shard> shards,
             Function<ShardedName, List<KeyType<?>>> classes,
-            Map<ShardedName, Long> totals,
-            Consumer<Map<ShardedName, Long>> done) {
+            Map<ScopedClass, Long> totals,
+            Consumer<Map<ScopedClass, Long>> done) {
         var estimates = new ArrayList<CompletableFuture<?>>();
         for (int i = 0; i < SHARDS_PER_TASK && estimates.isEmpty() && shards.hasNext(); i++) {
             var shard = shards.next();
             for (var key : classes.apply(scopeOf(shard))) {
                 var names = namesOf(key, shard);
                 if (!names.isEmpty()) {
-                    estimates.add(estimate(key, names, states -> totals.merge(scopeOf(shard), states, Long::sum)));
+                    estimates.add(estimate(
+                            key,
+                            names,
+                            states -> totals.merge(new ScopedClass(key, scopeOf(shard)), states, Long::sum)));
                 }
             }
         }

@@ -128,8 +128,11 @@ class KeyedScopeTest {
             IntStream.range(0, NODES).forEach(each -> restart(cluster, each, THREE));
 
             cluster.advance(SEVERAL_CHECKS);
+            var advice = "Set keyedScope to " + eventual;
             for (int node = 0; node < NODES; node++) {
-                assertThat(errors(cluster, node)).singleElement().asString().contains("Set keyedScope to " + eventual);
+                assertThat(warnings(cluster, node)).singleElement().asString().contains(advice);
+                var unused = PurseRef.of(cluster.node(node), 0);
+                assertThat(errors(cluster, node)).singleElement().asString().contains(advice);
                 assertThat(warnings(cluster, node)).isEmpty();
             }
         });
@@ -208,8 +211,10 @@ class KeyedScopeTest {
         simulate(cluster -> {
             fill(cluster);
             IntStream.range(0, NODES).forEach(each -> restart(cluster, each, TWO));
+            cluster.advance(SEVERAL_CHECKS);
 
             for (int node = 0; node < NODES; node++) {
+                assertThat(cluster.node(node).health().ready()).isTrue();
                 var purse = cluster.node(node)
                         .actor("scoped-purse-0", PurseRef.spec(0).scope(THREE));
                 assertThat(purse.ask(new Purse.Put(1), TIMEOUT)).isEqualTo(2 + node);
