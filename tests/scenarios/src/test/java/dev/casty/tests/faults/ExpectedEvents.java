@@ -59,6 +59,9 @@ enum ExpectedEvents {
             case Fault.Loss loss -> STAYS;
             case Fault.Kill kill -> kill.node() == member ? IS_REPLACED : STAYS;
             case Fault.Pause pause -> pause.node() == member ? paused(step.hold(), pace, maxDetectionTime) : STAYS;
+            case Fault.Cut cut
+            when isIsolated(cut, observer, nodes) ->
+                longer(step.hold(), pace.maxDetectionTimeInIsolation(nodes, falsePositives));
             case Fault.Cut cut -> reaches(cut, observer, member, nodes) ? STAYS : longer(step.hold(), maxDetectionTime);
         };
     }
@@ -69,6 +72,10 @@ enum ExpectedEvents {
 
     private static ExpectedEvents longer(Duration hold, Duration maxDetectionTime) {
         return hold.compareTo(maxDetectionTime) > 0 ? FAILS : MAY_FAIL;
+    }
+
+    private static boolean isIsolated(Fault.Cut cut, int observer, int nodes) {
+        return IntStream.range(0, nodes).noneMatch(each -> each != observer && cut.joins(observer, each));
     }
 
     /** Whether the observer reaches the member directly or through one other node. */

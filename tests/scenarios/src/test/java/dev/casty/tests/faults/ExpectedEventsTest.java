@@ -2,12 +2,16 @@ package dev.casty.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.faults.lab.DirectedLink;
 import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Step;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the expected membership events for three nodes and a suspicion timeout of five seconds. */
@@ -42,6 +46,34 @@ class ExpectedEventsTest {
         assertThat(verdict(cut, 60, 1, 2)).isEqualTo(ExpectedEvents.FAILS);
         assertThat(verdict(cut, 60, 0, 2)).isEqualTo(ExpectedEvents.STAYS);
         assertThat(verdict(cut, 10, 0, 1)).isEqualTo(ExpectedEvents.MAY_FAIL);
+    }
+
+    @Test
+    void anIsolatedNodeTakesLongerToFailItsPeersThanTheyTakeToFailIt() {
+        var slowest = LongStream.rangeClosed(1, 20)
+                .mapToObj(ExpectedEventsTest::timeUntilAnIsolatedNodeIsAlone)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        var cut = new Fault.Cut(Set.of(new DirectedLink(1, 0), new DirectedLink(1, 2)));
+
+        assertThat(slowest)
+                .isStrictlyBetween(Pace.LAN.maxDetectionTime(3, 0), Pace.LAN.maxDetectionTimeInIsolation(3, 0));
+        assertThat(verdict(cut, 30, 0, 1)).isEqualTo(ExpectedEvents.FAILS);
+        assertThat(verdict(cut, 30, 1, 0)).isEqualTo(ExpectedEvents.MAY_FAIL);
+    }
+
+    private static Duration timeUntilAnIsolatedNodeIsAlone(long seed) {
+        var time = new AtomicReference<Duration>();
+        SimulationInternals.run(seed, 3, false, Pace.LAN::builder, cluster -> {
+            var start = cluster.now();
+            cluster.isolate(1);
+            assertThat(cluster.await(
+                            Duration.ofMinutes(5),
+                            () -> cluster.node(1).members().size() == 1))
+                    .isTrue();
+            time.set(cluster.now().minus(start));
+        });
+        return time.get();
     }
 
     @Test

@@ -8,6 +8,9 @@ public enum Pace {
     LOCAL(ClusterConfig.local()),
     LAN(ClusterConfig.lan());
 
+    /** The factor by which Lifeguard slows down the probes of a node that gets no responses. */
+    private static final int MAX_HEALTH_MULTIPLIER = 9;
+
     private final ClusterConfig config;
 
     Pace(ClusterConfig.Builder builder) {
@@ -36,9 +39,19 @@ public enum Pace {
     Duration maxDetectionTime(int nodes, int falsePositives) {
         // A node is probed once in this many periods, or half as often by peers that doubt their own health. The
         // slowest peer then accuses it.
-        var found = period().multipliedBy(4L * nodes);
+        return period().multipliedBy(4L * nodes).plus(maxSuspicionTime(nodes, falsePositives));
+    }
+
+    /** Like {@link #maxDetectionTime}, for a node that reaches no peer. It has to probe each one itself, at its lowest rate. */
+    Duration maxDetectionTimeInIsolation(int nodes, int falsePositives) {
+        return period().multipliedBy(2L * (nodes - 1) * MAX_HEALTH_MULTIPLIER)
+                .plus(maxSuspicionTime(nodes, falsePositives));
+    }
+
+    private Duration maxSuspicionTime(int nodes, int falsePositives) {
         int longest = nodes > 4 ? 3 : 1;
-        return found.plus(suspicion().multipliedBy((long) longest << Math.min(3, falsePositives)))
+        return suspicion()
+                .multipliedBy((long) longest << Math.min(3, falsePositives))
                 .plusSeconds(3);
     }
 }
