@@ -6,6 +6,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.PendingRequests;
 import dev.casty.runtime.actor.ask.Permits;
+import dev.casty.runtime.actor.behavior.StalledStops;
 import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.send.SenderSystem;
@@ -64,6 +65,8 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     EventCursor eventCursor(GeneratedRef emitter, EventPosition after, Runnable wake);
 
     StuckEvents stuckEvents();
+
+    StalledStops stalledStops();
 
     /** Returns the event log, or null if the journal has none. */
     @Nullable

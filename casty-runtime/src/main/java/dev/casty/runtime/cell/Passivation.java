@@ -27,6 +27,8 @@ final class Passivation {
     private boolean wasReactivated;
     /** How many messages the instance has begun to handle, up to two. */
     private byte messages;
+    /** Whether another instance would be no more likely to get past the first message, if this one has stashed it. */
+    private boolean isLastAttempt;
     // Each side writes its flag before it reads the other, so at least one of them notices.
     private volatile boolean isReferenced;
     private volatile boolean storedNothing;
@@ -208,8 +210,13 @@ final class Passivation {
     /** Called when the current message has been stashed as this element. */
     static void stashed(Cell cell, Object element) {
         var passivation = ifAny(cell);
-        if (passivation != null && passivation.messages == 1 && !cell.isDurableAnd(DurableLifecycle::hasState)) {
+        if (passivation != null && passivation.messages == 1 && cell.isKeyed()) {
             cell.ensureStash().markOpener(element);
+            var environment = cell.environment();
+            passivation.isLastAttempt = !cell.isDurableAnd(DurableLifecycle::hasState)
+                    || environment
+                            .stalledStops()
+                            .take(cell.path(), environment.clock().nanoTime());
         }
     }
 
@@ -244,8 +251,8 @@ final class Passivation {
 
     /**
      * Rejects the messages that are still stashed, and the notices of the instance's watches. It also rejects an unhandled
-     * message for which this incarnation was started, because that would start new ones forever. So would the unstashed messages
-     * of an incarnation that began without a state and never got past the first of them.
+     * message for which this incarnation was started, because that would start new ones forever. The same goes for the
+     * unstashed messages if they {@link #wouldRepeat} this incarnation.
      */
     private static void endInstance(Cell cell) {
         var stash = cell.ensureStash();
@@ -253,7 +260,7 @@ final class Passivation {
         if (starter != null) {
             cell.reject(starter);
         }
-        boolean wouldRepeat = stash.takeIsOpenerUnstashed();
+        boolean wouldRepeat = wouldRepeat(cell);
         var unstashed = stash.takeUnstashed();
         Lifecycle.reset(cell);
         stash.takeUnstashed().forEach(cell::reject);
@@ -264,6 +271,21 @@ final class Passivation {
                 StashPlace.keepForNextInstance(stash, each, cell.outlivesStop());
             }
         }
+    }
+
+    /**
+     * Whether the instance never got past its first message, and the next one would fare no better. An actor with a state gets a
+     * second attempt, because it may have changed that state to accept the message.
+     */
+    private static boolean wouldRepeat(Cell cell) {
+        var passivation = ifAny(cell);
+        if (passivation == null || !cell.ensureStash().takeIsOpenerUnstashed()) {
+            return false;
+        } else if (!passivation.isLastAttempt) {
+            var environment = cell.environment();
+            environment.stalledStops().add(cell.path(), environment.clock().nanoTime());
+        }
+        return passivation.isLastAttempt;
     }
 
     /** Such an actor may be unable to start, in which case its queued messages would activate it forever. */

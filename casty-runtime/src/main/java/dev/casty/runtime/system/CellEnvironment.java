@@ -6,6 +6,7 @@ import dev.casty.Provisions;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.behavior.StalledStops;
 import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
@@ -112,6 +113,7 @@ final class CellEnvironment implements Environment {
     private final MemoryBudget memoryBudget;
     private final Transactions transactions;
     private final @Nullable WakeUpPoller wakeUpPoller;
+    private final StalledStops stalledStops = new StalledStops();
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
@@ -249,6 +251,11 @@ final class CellEnvironment implements Environment {
     @Override
     public StuckEvents stuckEvents() {
         return stuckEvents;
+    }
+
+    @Override
+    public StalledStops stalledStops() {
+        return stalledStops;
     }
 
     Schedules schedules() {

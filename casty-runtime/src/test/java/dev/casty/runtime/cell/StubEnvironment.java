@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.behavior.StalledStops;
 import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.host.ActorHost;
 import dev.casty.runtime.actor.subscription.EventCursor;
@@ -140,6 +141,11 @@ abstract class StubEnvironment implements Environment {
     @Override
     public EventCursor eventCursor(GeneratedRef emitter, EventPosition after, Runnable wake) {
         throw new UnsupportedOperationException("this environment does not support subscriptions");
+    }
+
+    @Override
+    public StalledStops stalledStops() {
+        throw new UnsupportedOperationException("this environment does not support keyed actors");
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class Stash {
     /** The message for which the actor was started, until its turn comes. */
     private @Nullable Object starter;
 
-    /** The first message of an instance that began without a state, if that message was stashed. */
+    /** The first message of the instance, if it was stashed. */
     private @Nullable Object opener;
 
     public Stash(int capacity) {
@@ -231,7 +231,7 @@ public final class Stash {
         return taken != null && removeLast(unstashed(), taken) ? taken : null;
     }
 
-    /** Marks a stashed element as the first message of an instance that began without a state. */
+    /** Marks a stashed element as the first message of the instance. */
     public void markOpener(Object element) {
         opener = element;
     }

@@ -194,6 +194,58 @@ class UnstashedMessagesTest {
                 cluster -> assertThatALinkGivesUp(cluster.node(1)));
     }
 
+    /** Like {@link Link}, but its state changes with each attempt. */
+    @Actor
+    @Durable
+    @Keyed("turn_uplink")
+    @Prefix("Uplink")
+    static final class Uplink {
+        record Failures() {}
+
+        int failures;
+
+        Uplink(String name) {}
+
+        @OnStart
+        void start(UplinkContext ctx) {
+            ctx.schedule(MOMENT, new Reconnect(0));
+        }
+
+        @On
+        void write(Write write, UplinkContext ctx) {
+            ctx.stash();
+        }
+
+        @On
+        void reconnect(Reconnect attempt, UplinkContext ctx) {
+            failures++;
+            ctx.unstashAll();
+            ctx.stop();
+        }
+
+        @On
+        int failures(Failures question) {
+            return failures;
+        }
+    }
+
+    private static void assertThatAnUplinkGivesUp(ActorSystem system) {
+        var uplink = UplinkRef.of(system, "1");
+        for (int round = 0; round < 3; round++) {
+            assertThatThrownBy(() -> uplink.ask(new Write(), LONG)).isInstanceOf(ActorStoppedException.class);
+        }
+        assertThat(uplink.ask(new Uplink.Failures())).isEqualTo(1 + 2 + 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anActorWithAStateGetsTwoAttemptsToGetPastItsFirstMessage(Storage storage) {
+        storage.simulate(
+                1,
+                simulation -> assertThatAnUplinkGivesUp(simulation.system()),
+                cluster -> assertThatAnUplinkGivesUp(cluster.node(1)));
+    }
+
     /** A locked room, whose guests are named after the way in which they come. */
     private static final class Hotel {
         final ActorSystem system;
