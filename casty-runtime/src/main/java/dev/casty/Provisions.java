@@ -232,6 +232,17 @@ public final class Provisions {
     }
 
     /**
+     * Returns the value of a dependency without consulting providers again, or an empty optional if they have returned none or
+     * different ones. For use by the runtime.
+     *
+     * @hidden
+     */
+    public Optional<Object> peek(Requirement<?> requirement) {
+        return Optional.ofNullable(values.get(Key.of(Objects.requireNonNull(requirement, "requirement"))))
+                .or(() -> Optional.ofNullable(results.get(requirement)).map(Results::value));
+    }
+
+    /**
      * Explains why a requirement can't be satisfied and how to fix that. Returns an empty optional if no problem can be
      * detected without instantiating the actor. For use by the runtime.
      *

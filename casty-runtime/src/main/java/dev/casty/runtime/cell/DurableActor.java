@@ -629,7 +629,8 @@ public final class DurableActor
 
     @Override
     public boolean hasVaryingValues(InitialValues<Object> values) {
-        return values.vary(instance(), cell.environment().effects().initializers());
+        var environment = cell.environment();
+        return values.vary(instance(), environment.effects().initializers(), cell.factory(), environment.provisions());
     }
 
     @Override

@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A read stores the initial values that would differ next time, and finds them without running a constructor again. */
 class InitialValuesTest {
@@ -83,6 +86,39 @@ class InitialValuesTest {
         }
     }
 
+    static final class Constant implements IntSupplier {
+        private final int value;
+
+        Constant(int value) {
+            this.value = value;
+        }
+
+        @Override
+        public int getAsInt() {
+            return value;
+        }
+    }
+
+    static final class Sequence implements IntSupplier {
+        private int last;
+
+        @Override
+        public int getAsInt() {
+            return ++last;
+        }
+    }
+
+    record Decorator(IntSupplier delegate) implements IntSupplier {
+        @Override
+        public int getAsInt() {
+            return delegate.getAsInt();
+        }
+    }
+
+    static Stream<IntSupplier> sequences() {
+        return Stream.of(new AtomicInteger()::incrementAndGet, new Sequence(), new Decorator(new Sequence()));
+    }
+
     private static int storedKeysAfter(Consumer<Simulation> test) {
         var journal = new MemoryJournal();
         Simulation.run(1, journal, test::accept);
@@ -97,10 +133,11 @@ class InitialValuesTest {
                 .toList();
     }
 
-    @Test
-    void numbersFromASequenceHaveNoGapAndSurviveACrash() {
+    @ParameterizedTest
+    @MethodSource("sequences")
+    void numbersFromASequenceHaveNoGapAndSurviveACrash(IntSupplier sequence) {
         Simulation.run(1, new MemoryJournal(), sim -> {
-            sim.provide(IntSupplier.class, new AtomicInteger()::incrementAndGet);
+            sim.provide(IntSupplier.class, sequence);
             var expected = IntStream.rangeClosed(1, KEYS).boxed().toList();
 
             assertThat(readTickets(sim)).isEqualTo(expected);
@@ -118,6 +155,17 @@ class InitialValuesTest {
         });
 
         assertThat(stored).isOne();
+    }
+
+    @Test
+    void aSettingFromAServiceFollowsItsChange() {
+        var journal = new MemoryJournal();
+        for (int setting : List.of(7, 8)) {
+            Simulation.run(1, journal, sim -> {
+                sim.provide(IntSupplier.class, new Constant(setting));
+                assertThat(readTickets(sim)).containsOnly(setting);
+            });
+        }
     }
 
     @Test

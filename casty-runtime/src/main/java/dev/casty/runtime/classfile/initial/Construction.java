@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,24 +21,27 @@ public final class Construction {
     private static final int MAX_ROUTINES = 200;
 
     private final Class<?> type;
+    private final Map<String, String> implementations;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Map<MethodRef, Routine> routines = new HashMap<>();
     private final Map<FieldRef, Value> fields = new HashMap<>();
     private final List<ClassFile> hierarchy;
 
-    private Construction(Class<?> type) {
+    private Construction(Class<?> type, Map<String, String> implementations) {
         this.type = type;
+        this.implementations = implementations;
         hierarchy = hierarchyOf(type.getName().replace('.', '/')).toList();
     }
 
     /**
      * Judges the instance fields that a class declares or inherits, by their names.
      *
+     * @param implementations the class of the object that is injected for each type, by their internal names
      * @return empty if a class file is not available, as in a native image, or has an unknown format
      */
-    public static Optional<Map<String, Variability>> analyze(Class<?> type) {
+    public static Optional<Map<String, Variability>> analyze(Class<?> type, Map<String, String> implementations) {
         try {
-            return new Construction(type).judgeFields();
+            return new Construction(type, implementations).judgeFields();
         } catch (UncheckedIOException | IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -73,11 +77,16 @@ public final class Construction {
         return fields.computeIfAbsent(key, any -> new Value());
     }
 
-    Routine routineFor(Invoke call) {
+    Routine routineFor(Invoke call, MethodRef caller) {
         var called = call.method();
         boolean isVirtual = call.dispatch() == Dispatch.VIRTUAL;
         boolean isOnActor = isVirtual && isOwn(called.owner());
-        var owners = isOnActor ? hierarchy : hierarchyOf(called.owner()).toList();
+        // Elsewhere the receiver may be another object of that type, such as the delegate of a decorator.
+        var injected = isVirtual && isOwn(caller.owner()) ? implementations.get(called.owner()) : null;
+        var owners = isOnActor
+                ? hierarchy
+                : hierarchyOf(Objects.requireNonNullElse(injected, called.owner()))
+                        .toList();
         for (var owner : owners) {
             var member = owner.methods()
                     .filter(each -> each.name().equals(called.name())
@@ -86,6 +95,7 @@ public final class Construction {
             if (member.isPresent()) {
                 boolean mayBeOverridden = isVirtual
                         && !isOnActor
+                        && injected == null
                         && member.get().isOverridable()
                         && !owners.getFirst().isFinal();
                 return mayBeOverridden ? opaque(called, Variability.UNKNOWN) : routineOf(owner, member.get());

@@ -104,7 +104,7 @@ final class Routine {
     }
 
     private void call(Flow flow, Instruction.Invoke call) {
-        var callee = construction.routineFor(call);
+        var callee = construction.routineFor(call, method);
         boolean isVoid = Descriptors.returnType(call.method().descriptor()).equals("V");
         callee.result.flowsInto(isVoid ? flow.output() : flow.input());
         flow.input().flowsInto(callee.context);

@@ -7,6 +7,7 @@ import dev.casty.spi.StateType;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,8 +17,8 @@ final class FieldVariability {
     private FieldVariability() {}
 
     /** Returns the result for each field, by its number. Reads class files, so the caller should keep it. */
-    static List<Variability> of(StateType<?> type, Class<?> actorClass) {
-        var judged = Construction.analyze(actorClass).orElse(null);
+    static List<Variability> of(StateType<?> type, Class<?> actorClass, Map<String, String> implementations) {
+        var judged = Construction.analyze(actorClass, implementations).orElse(null);
         if (judged == null) {
             return Collections.nCopies(type.size(), Variability.UNKNOWN);
         }

@@ -1,7 +1,9 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.Provisions;
 import dev.casty.runtime.classfile.initial.Variability;
 import dev.casty.runtime.durable.fields.VaryingInitializers.Evidence;
+import dev.casty.spi.ActorFactory;
 import dev.casty.spi.Detection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,9 +51,10 @@ public final class InitialValues<A> {
     }
 
     /** Whether an unchanged instance may have such values. */
-    public boolean vary(A actor, VaryingInitializers initializers) {
+    public boolean vary(A actor, VaryingInitializers initializers, ActorFactory<?> factory, Provisions provisions) {
         if (state.varyingFields == null) {
-            state.varyingFields = fieldsToKeep(actor, initializers);
+            var analysis = VaryingInitializers.analysisOf(state.type, actor.getClass(), factory, provisions);
+            state.varyingFields = fieldsToKeep(actor, analysis, initializers);
         }
         return !state.varyingFields.isEmpty();
     }
@@ -60,8 +63,7 @@ public final class InitialValues<A> {
      * A value that the bytecode doesn't explain is kept for the first instance of its class, and for later ones if it has
      * differed between two of them.
      */
-    private List<Integer> fieldsToKeep(A actor, VaryingInitializers initializers) {
-        var analysis = VaryingInitializers.analysisOf(state.type, actor.getClass());
+    private List<Integer> fieldsToKeep(A actor, List<Variability> analysis, VaryingInitializers initializers) {
         var candidates = state.fields.stream()
                 .filter(each -> analysis.get(each.field) != Variability.FIXED)
                 .toList();

@@ -1,9 +1,12 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.Provisions;
 import dev.casty.runtime.classfile.initial.Variability;
+import dev.casty.spi.ActorFactory;
 import dev.casty.spi.StateType;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,14 +17,17 @@ import java.util.concurrent.ConcurrentHashMap;
  * sooner, but a constructor may take a number from a sequence or register its object. Thread-safe.
  */
 public final class VaryingInitializers {
-    private static final ClassValue<Map<StateType<?>, List<Variability>>> ANALYSES = new ClassValue<>() {
+    private static final ClassValue<Map<Subject, List<Variability>>> ANALYSES = new ClassValue<>() {
         @Override
-        protected Map<StateType<?>, List<Variability>> computeValue(Class<?> actorClass) {
+        protected Map<Subject, List<Variability>> computeValue(Class<?> actorClass) {
             return new ConcurrentHashMap<>(2);
         }
     };
 
     private final Map<StateType<?>, Sample> samples = new ConcurrentHashMap<>();
+
+    /** The inputs of an analysis, apart from the actor's class. */
+    private record Subject(StateType<?> type, Map<String, String> implementations) {}
 
     /** The result of comparing a field among the instances so far. */
     enum Evidence {
@@ -43,9 +49,42 @@ public final class VaryingInitializers {
         }
     }
 
-    /** Returns what the bytecode shows about each field, by its number. */
-    static List<Variability> analysisOf(StateType<?> type, Class<?> actorClass) {
-        return ANALYSES.get(actorClass).computeIfAbsent(type, any -> FieldVariability.of(type, actorClass));
+    /** Returns what the bytecode shows about each field, by its number. The actor's constructor must have run. */
+    static List<Variability> analysisOf(
+            StateType<?> type, Class<?> actorClass, ActorFactory<?> factory, Provisions provisions) {
+        var known = analysisOf(new Subject(type, Map.of()), actorClass);
+        return known.contains(Variability.UNKNOWN)
+                ? analysisOf(new Subject(type, implementations(factory, provisions)), actorClass)
+                : known;
+    }
+
+    private static List<Variability> analysisOf(Subject subject, Class<?> actorClass) {
+        return ANALYSES.get(actorClass)
+                .computeIfAbsent(
+                        subject, any -> FieldVariability.of(subject.type(), actorClass, subject.implementations()));
+    }
+
+    /** Returns the class of each injected object, unless several have the same type. A lambda has no class file. */
+    private static Map<String, String> implementations(ActorFactory<?> factory, Provisions provisions) {
+        var bindings = factory.bindings(provisions);
+        var classes = new HashMap<String, String>();
+        var seen = new HashSet<String>();
+        for (var each : factory.requirements()) {
+            var declared = internalName(each.rawType());
+            if (seen.add(declared)) {
+                bindings.peek(each)
+                        .map(Object::getClass)
+                        .filter(actual -> !actual.isHidden())
+                        .ifPresent(actual -> classes.put(declared, internalName(actual)));
+            } else {
+                classes.remove(declared);
+            }
+        }
+        return classes;
+    }
+
+    private static String internalName(Class<?> type) {
+        return type.getName().replace('.', '/');
     }
 
     /** Compares the encoded initial values of an instance with earlier ones. Blocks briefly for the first instance of a class. */

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
@@ -190,7 +191,7 @@ class ConstructionTest {
     @ParameterizedTest
     @ValueSource(classes = {Constants.class, FromArguments.class, Sequences.class, Detours.class, Derived.class})
     void eachFieldIsJudgedByWhatFlowsIntoIt(Class<?> type) {
-        assertThat(Construction.analyze(type).orElseThrow())
+        assertThat(Construction.analyze(type, Map.of()).orElseThrow())
                 .isNotEmpty()
                 .allSatisfy((name, result) ->
                         assertThat(name).startsWith(result.name().toLowerCase(Locale.ROOT)));
