@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends a request to several nodes, which may include this one, and collects their answers. Thread-safe. */
 record NodeCalls(
         String self, NodeOperations local, @Nullable SystemHost host, AsyncSteps steps) {
-    /** Longer than a node waits for its journal, so that it can name the cause itself. */
-    private static final long TIMEOUT_MILLIS = 3_000;
+    /** A call waits this much longer than the node does, so that the node can name the cause itself. */
+    static final long MARGIN_MILLIS = 1_000;
+
+    private static final long TIMEOUT_MILLIS = ActorAccess.JOURNAL_MILLIS + MARGIN_MILLIS;
 
     private static final int MAX_LISTINGS = 3;
 

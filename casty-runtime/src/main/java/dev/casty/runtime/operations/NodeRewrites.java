@@ -93,7 +93,7 @@ record NodeRewrites(ActorAccess actors) {
         var paths = AdminWire.readStrings(request);
         int version = request.unpackInt();
         if (!request.hasRemaining()) {
-            return forEach(paths, ActorAccess.JOURNAL_MILLIS, cell -> rewrite(cell, version));
+            return forEach(paths, Rewrites.actorMillis(version), cell -> rewrite(cell, version));
         }
         var receiver = request.unpackString();
         return forEach(paths, Rewrites.RELAY_MILLIS, cell -> CellRepairs.eraseRelayed(cell, receiver));

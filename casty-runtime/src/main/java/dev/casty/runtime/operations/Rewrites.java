@@ -22,6 +22,14 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
     /** Generous, because the relay may have to recover a large backlog first, and a timeout fails a handler. */
     static final long RELAY_MILLIS = 15_000;
 
+    /** An erasure waits for the relay, and also rewrites the actor's logged events and its state. */
+    private static final long ERASURE_MILLIS = 2 * RELAY_MILLIS;
+
+    /** Returns how long a node waits for an actor that is being rewritten to a version, or erased if that is 0. */
+    static long actorMillis(int version) {
+        return version == 0 ? ERASURE_MILLIS : ActorAccess.JOURNAL_MILLIS;
+    }
+
     /**
      * Returns the problem of each actor whose state could not be rewritten.
      *
@@ -29,10 +37,11 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
      */
     CompletableFuture<List<String>> rewrite(List<String> names, int version) {
         var paths = names.stream().map(this::pathOf).toList();
-        return calls.send(calls.nodesOf(paths), Call.REWRITE, out -> {
-                    AdminWire.writeStrings(out, paths);
-                    out.packInt(version);
-                })
+        Consumer<Packer> arguments = out -> {
+            AdminWire.writeStrings(out, paths);
+            out.packInt(version);
+        };
+        return calls.send(calls.nodesOf(paths), Call.REWRITE, arguments, actorMillis(version) + NodeCalls.MARGIN_MILLIS)
                 .thenApply(answers -> paths.stream()
                         .flatMap(path -> problem(path, answers).stream())
                         .toList());

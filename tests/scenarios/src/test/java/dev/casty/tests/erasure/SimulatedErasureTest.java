@@ -165,6 +165,18 @@ class SimulatedErasureTest {
     }
 
     @Test
+    void anOperatorsErasureCompletesOnASlowDisk() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            patient(sim.system()).once("echo").ask(new Patient.Echo(NAME));
+            sim.slowDisk(Duration.ofSeconds(3), Duration.ofSeconds(3));
+
+            var result = sim.await(sim.system().inspector().operations().erase("erasure.patient-1"));
+
+            assertThat(result.problems()).isEmpty();
+        });
+    }
+
+    @Test
     void anUnknownNameIsSkipped() {
         Simulation.run(
                 1,
