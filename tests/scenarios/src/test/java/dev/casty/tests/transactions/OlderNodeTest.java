@@ -36,6 +36,10 @@ class OlderNodeTest {
             await().atMost(PATIENCE).until(() -> program.output().contains("started"));
             try (var system = ClusterSystem.start(ClusterConfig.local()
                     .port(0)
+                    .lease(Duration.ofSeconds(15)) // as on the older node
+                    .quorumTimeout(Duration.ofSeconds(30))
+                    .suspicionMultiplier(50)
+                    .joinTimeout(PATIENCE)
                     .askTimeout(PATIENCE)
                     .journal(PostgresJournal.at(url))
                     .build())) {
