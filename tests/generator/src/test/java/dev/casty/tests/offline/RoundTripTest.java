@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.StoredState;
+import dev.casty.runtime.durable.parts.DurableStash;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.StateParts;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -107,6 +109,32 @@ class RoundTripTest {
         var retry = new StoredRetry(
                 Reminders.failureKey("bill"), "/invoice", "Bill", "declined", 42, 1_000, AttemptHistory.none(0));
         parts.outbox().storeRetries(List.of(retry));
+        return snapshotOf(parts);
+    }
+
+    /** One mark only keeps the tombstone of an actor that has unstashed a delivery, so it ends with the stash. */
+    @Test
+    void aDeletionDropsTheMarkOfTheStashButNotThatOfItsDelivery() throws Exception {
+        var parts = new StateParts();
+        parts.stash().add(new DurableStash.Item("7-1", false, new StoredMessage("Bill", ".", new byte[] {0})));
+        parts.marks().mark(7, 1);
+        parts.delete(false, null);
+        parts.beginIncarnation(() -> null);
+        var before = List.of(snapshotOf(parts));
+        assertThat(sequencesOf(before)).hasSize(2);
+
+        var after = checkDelete(Map.of("/invoice", before), Framing.STANDALONE);
+
+        assertThat(sequencesOf(after.getOrDefault("/invoice", List.of()))).containsExactly(7L);
+    }
+
+    private static List<Long> sequencesOf(List<Entry> entries) {
+        var sequences = new ArrayList<Long>();
+        StateParts.read(entries).marks().forEachSequence(sequences::add);
+        return sequences;
+    }
+
+    private static Entry snapshotOf(StateParts parts) {
         var encoder = new StateEncoder(Surroundings.NONE);
         var stored = Objects.requireNonNull(parts.snapshot(encoder));
         return new Entry(Entry.Kind.SNAPSHOT, parts.withPrefix(encoder.encode(out -> {
@@ -214,11 +242,12 @@ class RoundTripTest {
                     .doesNotContain(EntryWriter.REMINDERS, EntryWriter.STASH);
             boolean keepsOutbox =
                     !after.isEmpty() || !original.outbox().sequences().isEmpty();
-            for (var part : keepsOutbox ? List.of(EntryWriter.OUTBOX, EntryWriter.MARKS) : List.of(EntryWriter.MARKS)) {
-                assertThat(recovered(after).get(part))
-                        .as(part)
-                        .isEqualTo(recovered(before).get(part));
+            if (keepsOutbox) {
+                assertThat(recovered(after).get(EntryWriter.OUTBOX))
+                        .as("the outbox")
+                        .isEqualTo(recovered(before).get(EntryWriter.OUTBOX));
             }
+            assertThat(recovered(after).get(EntryWriter.MARKS)).as("the marks").isEqualTo(marksWithoutStash(before));
             assertThat(kept.requests().all()).hasSameSizeAs(original.requests().all());
             assertThat(kept.calls().all()).hasSameSizeAs(original.calls().all());
             assertThat(kept.events().window().size())
@@ -228,6 +257,14 @@ class RoundTripTest {
             }
         });
         return all;
+    }
+
+    private static @Nullable String marksWithoutStash(List<Entry> entries) {
+        var parts = StateParts.read(entries);
+        parts.stash().items().forEach(parts::removeStashed);
+        parts.accept();
+        var marks = parts.marks().snapshot(new StateEncoder(Surroundings.NONE));
+        return marks == null ? null : unordered(marks);
     }
 
     /** An actor may be woken earlier than before, since it then only stores its wake time again. */
