@@ -22,6 +22,12 @@ public record EarlyMessages(Turn turn) {
         return turn.collected().hasReleasedEarly;
     }
 
+    /** Whether the running handler has caused a change in this process that its rollback wouldn't undo. */
+    public boolean haveLeftChange() {
+        var attempt = turn.collected().repeatable;
+        return attempt != null && attempt.hasLeftChange();
+    }
+
     public RepeatableTurn repeatable() {
         var intents = turn.intents();
         if (intents.repeatable == null) {

@@ -18,6 +18,7 @@ import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.saga.StepRefusedException;
 import dev.casty.tests.strict.Account.Change;
 import dev.casty.tests.strict.Account.GetBalance;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -277,6 +278,29 @@ class ObservedSagaTest {
             assertThat(run(on).phase()).isEqualTo(Phase.COMPLETED);
 
             assertThat(on.hazards()).contains("plain send", "the step pay");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPaymentThatAChildsStartHookRepeatsIsStillReportedAfterACrash(boolean staysDown) {
+        Deployment.alone(on -> {
+            on.script().isMailDown = true;
+            on.script().step = (ctx, id) -> {
+                ctx.actor(RunnerRef.spec()).ask(new Runner.GetReceipt());
+                on.script().mail();
+            };
+            sale(on).ask(new Sale.Buy());
+            on.advance(ofSeconds(5));
+            on.script().isMailDown = staysDown;
+            settle(on);
+
+            on.crash().run();
+            sale(on).send(new Sale.Confirm());
+            on.advance(Duration.ofMinutes(5));
+
+            assertThat(on.gainOf("ada")).isGreaterThan(100);
+            assertThat(on.hazards()).contains("sale-1", "in a way that a retry repeats");
         });
     }
 

@@ -14,6 +14,7 @@ public final class RepeatableTurn {
     private int unanswered;
     private boolean hasSucceeded;
     private volatile boolean hasSentEarly;
+    private volatile boolean hasLeftChange;
     private @Nullable String violation;
     private @Nullable Runnable onAnswered;
 
@@ -43,6 +44,15 @@ public final class RepeatableTurn {
 
     public boolean hasSentEarly() {
         return hasSentEarly;
+    }
+
+    /** Notes that a change by one of the turn's messages couldn't be rejected, so that a retry makes it again. */
+    public void leftChange() {
+        hasLeftChange = true;
+    }
+
+    public boolean hasLeftChange() {
+        return hasLeftChange;
     }
 
     public String path() {

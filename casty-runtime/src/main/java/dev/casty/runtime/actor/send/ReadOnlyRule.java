@@ -260,6 +260,7 @@ public final class ReadOnlyRule {
         if (mark.isStrict() && mark.turn().reject(occurrence)) {
             return OutcomeCodec.encodeViolation(occurrence); // the turn reports it, because it knows which fix applies
         }
+        mark.turn().leftChange();
         receiver.environment().eventBus().hazards().report(mark.turn().actorClass(), REPEATED_CHANGE, () -> occurrence);
         return null;
     }

@@ -33,6 +33,7 @@ public record SagaNotes(StateParts parts) {
     private static final String OUTSIDE_EFFECT = PREFIX + ":outside";
     private static final String UNREVERSED = PREFIX + ":unreversed";
     private static final String PLAIN_SEND = PREFIX + ":sent";
+    private static final String EARLY_CHANGE = PREFIX + ":changed";
     private static final String GUESS = PREFIX + ":guess:";
 
     private static final String EXPIRED_RESULT = PREFIX + ":doubted:expired";
@@ -272,6 +273,19 @@ public record SagaNotes(StateParts parts) {
 
     public void setStepWithPlainSend(String step) {
         set(PLAIN_SEND, StoredReply.none(step));
+    }
+
+    /** Whether a method has changed another actor before its own commit, without an id. */
+    public boolean hasEarlyChange() {
+        return get(EARLY_CHANGE) != null;
+    }
+
+    /** Records such a change, even if the running handler fails. */
+    public void setEarlyChange() {
+        if (!hasEarlyChange()) {
+            parts.requests().note(EARLY_CHANGE, Request.internal(EARLY_CHANGE, WakeTime.NEVER, StoredReply.none("")));
+            parts.requests().writeSoon();
+        }
     }
 
     /** Returns the ids of the dead letters that an operator has to check. */

@@ -16,6 +16,7 @@ enum SagaHazard {
     HELD_UNDO("Resend or drop it, and make each change with ctx.call(...) in a step of its own"),
     OUTSIDE_OF_STEPS("Check the receiver, and move that work into a step with an undo method"),
     PLAIN_SEND("Check that actor, and send the message with ctx.call(...)"),
+    EARLY_CHANGE("Check that actor, and make the change with ctx.call(...) in the step itself"),
     DOUBTFUL_REJECTION(
             "Check the actor that it has asked, and make each change with ctx.call(...) in a step of its own"),
     RELAYED_REQUEST("Check that service, and have the step itself make the request, with its StepId"),

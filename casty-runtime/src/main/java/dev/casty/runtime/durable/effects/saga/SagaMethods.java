@@ -132,6 +132,9 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
                 session.guard.finish();
             }
         } finally {
+            if (session.waitsInDoubt() && session.activation.turn.early().haveLeftChange()) {
+                session.notes.setEarlyChange();
+            }
             requireOnlyReads();
         }
     }

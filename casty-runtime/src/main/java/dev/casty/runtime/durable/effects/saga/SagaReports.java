@@ -100,12 +100,19 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
                     "is undone, but a message that it sent outside of its steps may have taken effect");
         }
         notes.setUnreversed(List.of());
-        if (reportPlainSend()) {
-            remind(); // the crash that loses the message ends the warning too
+        if (reportStoredHazards()) {
+            remind(); // the crash that does the harm ends the warning too
         }
     }
 
-    private boolean reportPlainSend() {
+    /** Returns whether there are any. */
+    private boolean reportStoredHazards() {
+        boolean hasEarlyChange = session.notes.hasEarlyChange();
+        if (hasEarlyChange) {
+            SagaHazard.EARLY_CHANGE.report(
+                    session.activation,
+                    "has changed another actor in a way that a retry repeats, such as from the start hook of a child");
+        }
         var step = session.notes.stepWithPlainSend();
         if (step != null) {
             SagaHazard.PLAIN_SEND.report(
@@ -113,12 +120,12 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
                     "can't know whether a durable actor has handled a plain send or askAsync of the step " + step
                             + " or of its undo method");
         }
-        return step != null;
+        return hasEarlyChange || step != null;
     }
 
     /** Handles the {@link #REMINDER}. */
     void reminded() {
-        reportPlainSend();
+        reportStoredHazards();
         refresh();
     }
 
