@@ -59,7 +59,7 @@ final class Enlistment {
         return format.type().isRefusal(thrown);
     }
 
-    /** Whether this participant's start hook asks an actor of the other one's class. */
+    /** See {@link StartAsks#mayAsk}. */
     boolean mayAskAtStart(Enlistment other) {
         return StartAsks.mayAsk(ref, other.ref);
     }

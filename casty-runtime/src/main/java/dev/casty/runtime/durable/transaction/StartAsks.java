@@ -33,10 +33,14 @@ final class StartAsks {
 
     private StartAsks() {}
 
-    /** Returns whether the start hook of an actor asks any actor of the receiver's class. */
+    /**
+     * Returns whether the start hook of an actor asks any actor of the receiver's class. Its own class doesn't count, because an account
+     * that asks the bank's account would then be created by every transfer that looks for it.
+     */
     static boolean mayAsk(GeneratedRef actor, GeneratedRef receiver) {
         var type = actor.actorType();
         return type.hasStartHook()
+                && actor.getClass() != receiver.getClass()
                 && CALLED.get(type.getClass())
                         .contains(receiver.getClass().getName().replace('.', '/'));
     }

@@ -118,7 +118,7 @@ class AbsentParticipantsTest {
         }
     }
 
-    /** Like {@link Guest}, but doesn't wait for its sponsor. */
+    /** Like {@link Guest}, but doesn't wait for its sponsor, and only asks the first caller. */
     @Actor
     @Durable
     @Keyed("tx_caller")
@@ -137,6 +137,9 @@ class AbsentParticipantsTest {
         void start(AbsentCallerContext ctx) {
             visits++;
             member(ctx.system(), number).send(new Member.Add(1));
+            if (number > 0) {
+                AbsentCallerRef.of(ctx, 0).ask(new Visits());
+            }
         }
 
         @On
@@ -285,12 +288,13 @@ class AbsentParticipantsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aStartHookThatOnlySendsToAParticipantDoesNotRunForAQuery(Storage storage) {
+    void aStartHookThatWaitsForNoParticipantDoesNotRunForAQuery(Storage storage) {
         storage.run(app -> {
             var system = app.system();
-            var transaction = system.transaction(AbsentCallerRef.of(system, 0), member(system, 0));
+            var transaction =
+                    system.transaction(AbsentCallerRef.of(system, 1), AbsentCallerRef.of(system, 2), member(system, 1));
 
-            transaction.run(tx -> assertThat(AbsentCallerRef.find(system, 0)).isEmpty());
+            transaction.run(tx -> assertThat(AbsentCallerRef.find(system, 1)).isEmpty());
         });
     }
 
