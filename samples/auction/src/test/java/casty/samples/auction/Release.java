@@ -90,8 +90,6 @@ record Release(String classPath) {
         var libraries = Stream.of(CURRENT.classPath.split(File.pathSeparator))
                 .filter(each -> !Path.of(each).equals(Path.of("target/classes").toAbsolutePath()))
                 .collect(Collectors.joining(File.pathSeparator));
-        // The tests depend on the classes that are about to be generated, so the compiler must not see them.
-        var withoutTests = libraries.replace(Path.of("target/test-classes").toAbsolutePath() + File.pathSeparator, "");
         FileSystemUtils.copyRecursively(Path.of("src/main/resources"), classes);
         var arguments = new ArrayList<>(List.of(
                 "-proc:full",
@@ -99,7 +97,7 @@ record Release(String classPath) {
                 "-Acasty.defaults=3",
                 "-Acasty.schema.update=true",
                 "-cp",
-                withoutTests,
+                libraries,
                 "-d",
                 classes.toString()));
         try (var sources = Files.newDirectoryStream(folder, "*.java")) {

@@ -42,8 +42,6 @@ record Releases(String first, String canary, String last) {
         var libraries = Stream.of(classPath.split(File.pathSeparator))
                 .filter(each -> !own.equals(Path.of(each)))
                 .collect(Collectors.joining(File.pathSeparator));
-        // The tests depend on the classes that are about to be generated, so the compiler must not see them.
-        var withoutTests = libraries.replace(Path.of("target/test-classes").toAbsolutePath() + File.pathSeparator, "");
         var arguments = new ArrayList<>(List.of(
                 "-proc:full",
                 "-parameters",
@@ -51,7 +49,7 @@ record Releases(String first, String canary, String last) {
                 "-Acasty.schema=" + schema,
                 "-Acasty.schema.update=true",
                 "-cp",
-                withoutTests,
+                libraries,
                 "-d",
                 classes.toString()));
         try (var sources = Files.list(Path.of("src/main/java/casty/samples/billing"))) {

@@ -148,8 +148,7 @@ public record Compilation(
     public boolean isHandwritten(ClassName name, Element user) {
         var existing = elements.getTypeElement(elements.getModuleOf(user), name.canonicalName());
         // A generated class from an earlier compilation is about to be replaced, so it is no conflict. Eclipse's
-        // builder
-        // compiles it from source, but only a copy that the user has made is outside the folder for generated sources.
+        // builder compiles it from source, but only a user's copy is outside the folder for generated sources.
         return existing != null && (!isGenerated(existing) || (isSource(existing) && !isInSourceOutput(existing)));
     }
 

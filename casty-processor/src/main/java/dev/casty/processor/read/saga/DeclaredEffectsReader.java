@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SagaModel.Reach;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.HashSet;
@@ -75,13 +76,8 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
     private Stream<TypeElement> implementations(TypeElement service) {
         return isOfJdk(service)
                 ? Stream.empty()
-                : classesIn(compilation.elements().getPackageOf(service))
+                : Declarations.classesIn(compilation.elements().getPackageOf(service))
                         .filter(each -> TypeHierarchy.of(each).contains(ClassName.get(service)));
-    }
-
-    private static Stream<TypeElement> classesIn(Element scope) {
-        return ElementFilter.typesIn(scope.getEnclosedElements()).stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), classesIn(each)));
     }
 
     private static boolean isOfJdk(TypeElement type) {

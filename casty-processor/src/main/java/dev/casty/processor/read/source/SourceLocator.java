@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.Elements;
 import javax.tools.JavaFileObject;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +56,22 @@ public final class SourceLocator {
         var name = ClassName.get(type).topLevelClassName();
         roots.add(name);
         found.remove(name);
+        if (isPlaceholder(type)) {
+            return;
+        }
         compilersFile(type, JavaFileObject.Kind.SOURCE)
                 .flatMap(each -> BuildFolders.pathOf(each.toUri()))
                 .map(Path::getParent)
                 .ifPresent(each -> knownSourceRoots.add(BuildFolders.withoutPackage(each, name.packageName())));
+    }
+
+    /**
+     * If javac has read a class file that refers to a class before it was generated, processors see an empty, erroneous
+     * class in its place in all later rounds. Asking for its file would throw.
+     */
+    private static boolean isPlaceholder(TypeElement type) {
+        return type.asType().getKind() == TypeKind.ERROR
+                && type.getEnclosedElements().isEmpty();
     }
 
     Optional<Source> sourceOf(Element element) {
