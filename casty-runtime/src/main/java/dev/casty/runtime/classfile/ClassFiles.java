@@ -6,22 +6,32 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the class files of an application and its libraries, and keeps them for the duration of one analysis. */
 public final class ClassFiles {
     private final Class<?> origin;
+    private final Predicate<String> isSkipped;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Map<MethodRef, MethodBody> bodies = new HashMap<>();
 
-    /** The files are resources of {@code origin}. */
+    /** The files are resources of {@code origin}. Those of the JDK are skipped. */
     public ClassFiles(Class<?> origin) {
-        this.origin = origin;
+        this(origin, ClassFiles::isJdk);
     }
 
-    /** Returns empty for a class of the JDK, an array type and a class without a file. */
+    /** Treats the classes whose internal names meet the condition as having no file. */
+    public ClassFiles(Class<?> origin, Predicate<String> isSkipped) {
+        this.origin = origin;
+        this.isSkipped = isSkipped;
+    }
+
+    /** Returns empty for a skipped class, an array type and a class without a file. */
     public Optional<ClassFile> find(String name) {
-        return isJdk(name) || name.startsWith("[") ? Optional.empty() : files.computeIfAbsent(name, this::read);
+        return isSkipped.test(name) || name.startsWith("[")
+                ? Optional.empty()
+                : files.computeIfAbsent(name, this::read);
     }
 
     public static boolean isJdk(String name) {

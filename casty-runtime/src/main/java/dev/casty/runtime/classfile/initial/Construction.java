@@ -4,16 +4,15 @@ import dev.casty.runtime.classfile.ClassFile;
 import dev.casty.runtime.classfile.ClassFile.FieldRef;
 import dev.casty.runtime.classfile.ClassFile.Member;
 import dev.casty.runtime.classfile.ClassFile.MethodRef;
+import dev.casty.runtime.classfile.ClassFiles;
 import dev.casty.runtime.classfile.Instruction.Dispatch;
 import dev.casty.runtime.classfile.Instruction.Invoke;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The analysis of all constructors of one class, and of the code that they call. */
 public final class Construction {
@@ -22,7 +21,7 @@ public final class Construction {
 
     private final Class<?> type;
     private final Map<String, String> implementations;
-    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+    private final ClassFiles files;
     private final Map<MethodRef, Routine> routines = new HashMap<>();
     private final Map<FieldRef, Value> fields = new HashMap<>();
     private final List<ClassFile> hierarchy;
@@ -30,7 +29,8 @@ public final class Construction {
     private Construction(Class<?> type, Map<String, String> implementations) {
         this.type = type;
         this.implementations = implementations;
-        hierarchy = hierarchyOf(type.getName().replace('.', '/')).toList();
+        files = new ClassFiles(type, LibraryCalls::isLibrary);
+        hierarchy = files.hierarchyOf(type.getName().replace('.', '/')).toList();
     }
 
     /**
@@ -85,7 +85,7 @@ public final class Construction {
         var injected = isVirtual && isOwn(caller.owner()) ? implementations.get(called.owner()) : null;
         var owners = isOnActor
                 ? hierarchy
-                : hierarchyOf(Objects.requireNonNullElse(injected, called.owner()))
+                : files.hierarchyOf(Objects.requireNonNullElse(injected, called.owner()))
                         .toList();
         for (var owner : owners) {
             var member = owner.methods()
@@ -129,26 +129,5 @@ public final class Construction {
         var routine = new Routine(this, method, true);
         routine.result.raiseTo(result);
         return routine;
-    }
-
-    /** Returns a class and its superclasses, up to the first one that belongs to a standard library or has no file. */
-    private Stream<ClassFile> hierarchyOf(String name) {
-        return Stream.iterate(
-                        find(name),
-                        Optional::isPresent,
-                        each -> each.flatMap(ClassFile::superclass).flatMap(this::find))
-                .map(Optional::orElseThrow);
-    }
-
-    private Optional<ClassFile> find(String name) {
-        return LibraryCalls.isLibrary(name) ? Optional.empty() : files.computeIfAbsent(name, this::read);
-    }
-
-    private Optional<ClassFile> read(String name) {
-        try {
-            return ClassFile.read(type, name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
