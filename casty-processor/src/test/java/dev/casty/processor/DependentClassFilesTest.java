@@ -29,11 +29,8 @@ class DependentClassFilesTest {
                 @On void pay(Pay pay) { Rules.check(pay.cents()); }
             }
             """;
-        var others = new Sources(temp.resolve("others"))
-                .add("com/shop/Rules.java", "package com.shop; final class Rules { static void check(long cents) {} }")
-                .add("com/shop/TillTest.java", "package com.shop; final class TillTest { TillRef till; }");
 
-        assertGeneratesTheSameAgainst(others, "Till", actor);
+        assertGeneratesTheSameAgainst(rulesAndTestWithField("TillRef till"), "Till", actor);
     }
 
     @Test
@@ -46,11 +43,8 @@ class DependentClassFilesTest {
                 @On public void pay(long cents) { Rules.check(cents); }
             }
             """;
-        var others = new Sources(temp.resolve("others"))
-                .add("com/shop/Rules.java", "package com.shop; final class Rules { static void check(long cents) {} }")
-                .add("com/shop/TillTest.java", "package com.shop; final class TillTest { TillOp.Pay pay; }");
 
-        assertGeneratesTheSameAgainst(others, "Till", actor);
+        assertGeneratesTheSameAgainst(rulesAndTestWithField("TillOp.Pay pay"), "Till", actor);
     }
 
     @Test
@@ -76,6 +70,13 @@ class DependentClassFilesTest {
                     """);
 
         assertGeneratesTheSameAgainst(others, "Sale", saga);
+    }
+
+    /** The actor calls {@code Rules}, which makes the processor list its package and so read the test's class file. */
+    private Sources rulesAndTestWithField(String field) {
+        return new Sources(temp.resolve("others"))
+                .add("com/shop/Rules.java", "package com.shop; final class Rules { static void check(long cents) {} }")
+                .add("com/shop/TillTest.java", "package com.shop; final class TillTest { " + field + "; }");
     }
 
     /** Compiles a class against the class files of the others, without those that were generated for it. */
