@@ -53,15 +53,29 @@ final class Rebalancer {
         if (placement.getFirst() == context.self()) {
             return false; // the usual case, which is checked several times a second for every shard
         }
-        long preferred = shard.isShared()
-                ? placement.stream().filter(context::isAlive).findFirst().orElse(placement.getFirst())
-                : placement.getFirst();
+        long successor = successorOf(entry, placement);
         // A singleton moves only when its node leaves or fails.
-        if (!shard.isForSingletons() && canTakeOver(preferred, entry)) {
-            handOver(shard, preferred);
+        if (!shard.isForSingletons() && canTakeOver(successor, entry)) {
+            handOver(shard, successor);
             return true;
         }
         return false;
+    }
+
+    /**
+     * Returns the store that should own a shard next, which is usually the preferred one. If that is in this node's
+     * zone, they can't both be replicas, so the shard gets there by way of a replica in another zone.
+     */
+    private long successorOf(OwnedShard entry, List<Long> placement) {
+        var live = placement.stream().filter(context::isAlive);
+        long preferred = placement.getFirst();
+        if (entry.shard().isShared()) {
+            return live.findFirst().orElse(preferred);
+        }
+        if (placement.contains(context.self()) || !context.isAlive(preferred)) {
+            return preferred;
+        }
+        return live.filter(entry.assignment().replicas()::contains).findFirst().orElse(preferred);
     }
 
     private boolean canMove(OwnedShard entry) {

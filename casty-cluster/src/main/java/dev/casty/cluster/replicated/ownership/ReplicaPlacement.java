@@ -40,9 +40,7 @@ final class ReplicaPlacement {
         if (assignment.replicas().contains(self) && assignment.replicas().size() >= placement.size()) {
             return assignment.replicas();
         }
-        var replicas = new LinkedHashSet<Long>();
-        replicas.add(self);
-        replicas.addAll(placement);
+        var replicas = new LinkedHashSet<>(withOwner(shard, placement));
         replicas.addAll(assignment.replicas());
         return keepDisks(shard, replicas.stream().limit(shard.replicas()).toList(), assignment);
     }
@@ -54,8 +52,7 @@ final class ReplicaPlacement {
     boolean moveReplicas(OwnedShard entry, List<Long> placement) {
         var shard = entry.shard();
         var target = targetReplicas(shard, placement, entry);
-        if (hasReplicas(entry, target)
-                || target.stream().filter(context::isAlive).count() < shard.quorum()) {
+        if (hasReplicas(entry, target) || !hasLiveQuorum(shard, target)) {
             return false;
         }
         reconfiguring.removeIf(each -> !isChanging(each));
@@ -81,15 +78,8 @@ final class ReplicaPlacement {
      * a replacement, so that the next owner doesn't have to wait for it.
      */
     private List<Long> targetReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
-        var target = new LinkedHashSet<>(placement);
-        keepLiveReplicas(target, entry.assignment().replicas());
-        if (!target.contains(self)) {
-            // The owner must remain a replica until it has handed the shard over.
-            if (target.size() == shard.replicas()) {
-                target.removeLast();
-            }
-            target.add(self);
-        }
+        var live = keepLiveReplicas(shard, placement, entry.assignment().replicas());
+        var target = new LinkedHashSet<>(withOwner(shard, live));
         var current = new ArrayList<>(entry.assignment().replicas());
         current.sort((one, other) -> Boolean.compare(context.isAlive(other), context.isAlive(one)));
         for (long each : current) {
@@ -128,18 +118,58 @@ final class ReplicaPlacement {
     }
 
     /** Postpones a move from a live store to one that is down, which would leave the shard with fewer live replicas. */
-    private void keepLiveReplicas(Set<Long> target, List<Long> current) {
-        for (long newcomer : List.copyOf(target)) {
-            if (!context.isAlive(newcomer) && !current.contains(newcomer)) {
-                current.stream()
-                        .filter(each -> !target.contains(each) && context.isAlive(each) && roster.contains(each))
-                        .findFirst()
-                        .ifPresent(kept -> {
-                            target.remove(newcomer);
-                            target.add(kept);
-                        });
+    private List<Long> keepLiveReplicas(Shard shard, List<Long> placement, List<Long> current) {
+        var target = placement;
+        for (long each : placement) {
+            if (!context.isAlive(each) && !current.contains(each)) {
+                target = postponeMoveTo(each, shard, target, current);
             }
         }
+        return target;
+    }
+
+    private List<Long> postponeMoveTo(long newcomer, Shard shard, List<Long> target, List<Long> current) {
+        var options = current.stream()
+                .filter(each -> !target.contains(each) && context.isAlive(each) && roster.contains(each))
+                .map(kept -> replace(target, newcomer, kept))
+                .toList();
+        return options.isEmpty() ? target : preferSpread(shard, options);
+    }
+
+    /**
+     * Makes room for this node among some stores, because the owner must be a replica until it has handed the shard
+     * over. It displaces the last store that it can without giving a zone the majority, even the preferred owner.
+     */
+    private List<Long> withOwner(Shard shard, List<Long> stores) {
+        if (stores.contains(self)) {
+            return stores;
+        }
+        if (stores.size() < shard.replicas()) {
+            return Stream.concat(stores.stream(), Stream.of(self)).toList();
+        }
+        return preferSpread(
+                shard,
+                stores.reversed().stream()
+                        .map(displaced -> replace(stores, displaced, self))
+                        .toList());
+    }
+
+    /** Returns the first replica set that has a live quorum and no majority in one zone, or else the first of all. */
+    private List<Long> preferSpread(Shard shard, List<List<Long>> options) {
+        return options.stream()
+                .filter(each -> hasLiveQuorum(shard, each))
+                .filter(each -> roster.knownProfiles().zoneWithMajorityOf(each).isEmpty())
+                .findFirst()
+                .orElse(options.getFirst());
+    }
+
+    private boolean hasLiveQuorum(Shard shard, List<Long> replicas) {
+        return replicas.stream().filter(context::isAlive).count() >= shard.quorum();
+    }
+
+    private static List<Long> replace(List<Long> stores, long removed, long added) {
+        return Stream.concat(stores.stream().filter(each -> each != removed), Stream.of(added))
+                .toList();
     }
 
     private void reconfigure(OwnedShard owned, List<Long> replicas) {
@@ -167,11 +197,7 @@ final class ReplicaPlacement {
      */
     void replaceUnresponsive(OwnedShard owned) {
         var shard = owned.shard();
-        var wanted = Stream.concat(Stream.of(self), roster.placementOf(shard).stream())
-                .distinct()
-                .limit(shard.replicas())
-                .toList();
-        var replicas = keepDisks(shard, wanted, owned.assignment());
+        var replicas = keepDisks(shard, withOwner(shard, roster.placementOf(shard)), owned.assignment());
         if (!shards.lease().isHeld() || hasReplicas(owned, replicas)) {
             return;
         }

@@ -209,7 +209,7 @@ class QuorumOwnershipTest {
 
     @Test
     void aNewOwnerIsAmongItsReplicas() {
-        assertThat(nextReplicasAfter(List.of(2L, 3L, 4L))).hasSize(3).startsWith(SELF);
+        assertThat(nextReplicasAfter(List.of(2L, 3L, 4L))).containsExactlyInAnyOrder(SELF, 4L, 5L);
         assertThat(nextReplicasAfter(List.of(2L, SELF, 4L))).containsExactly(2L, SELF, 4L);
     }
 
