@@ -22,7 +22,7 @@ record Variant(Subject subject, String id, List<String> jvmOptions) {
     private static final String AOT = "+aot";
 
     /** The newest defaults that the last release supports. */
-    private static final String RELEASED_DEFAULTS = "-Acasty.defaults=2";
+    private static final String RELEASED_DEFAULTS = "-Acasty.defaults=3";
 
     /** Returns the selected variants, and writes the classes and jars that they need to {@code folder}. */
     static List<Variant> selected(PaymentOptions options, Path folder) throws IOException {
