@@ -25,6 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard over HTTPS. */
 class TlsTest {
@@ -41,10 +43,11 @@ class TlsTest {
     @TempDir
     Path folder;
 
-    @Test
-    void aClientThatTrustsTheAuthorityIsServed() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"CERTIFICATE", "X509 CERTIFICATE", "TRUSTED CERTIFICATE"})
+    void aClientThatTrustsTheAuthorityIsServed(String label) throws Exception {
         try (var log = new CapturedLog();
-                var dashboard = start(own.keyPem());
+                var dashboard = start(own.certificatePem().replace("CERTIFICATE-", label + "-"), own.keyPem());
                 var client = HttpClient.newBuilder().sslContext(trusting()).build()) {
             var response =
                     client.send(HttpRequest.newBuilder(dashboard.address()).build(), BodyHandlers.ofString());
@@ -58,7 +61,7 @@ class TlsTest {
     @Test
     void theKeyOfAnotherCertificateIsReported() throws IOException {
         try (var log = new CapturedLog()) {
-            start(issue().keyPem()).close();
+            start(own.certificatePem(), issue().keyPem()).close();
 
             assertThat(log.messages()).anySatisfy(each -> assertThat(each).contains(WARNING, "node.key", "node.pem"));
         }
@@ -66,7 +69,7 @@ class TlsTest {
 
     @Test
     void aFileWithoutAKeyFailsTheStart() {
-        assertThatThrownBy(() -> start(own.certificatePem()))
+        assertThatThrownBy(() -> start(own.certificatePem(), own.certificatePem()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("node.key");
     }
@@ -75,11 +78,11 @@ class TlsTest {
         return authority.issue("node", List.of(HostName.dns("localhost")), validity);
     }
 
-    private Dashboard start(String keyPem) throws IOException {
+    private Dashboard start(String certificatePem, String keyPem) throws IOException {
         return Dashboard.builder()
                 .bind("localhost", 0)
                 .tls(
-                        Files.writeString(folder.resolve("node.pem"), own.certificatePem()),
+                        Files.writeString(folder.resolve("node.pem"), certificatePem),
                         Files.writeString(folder.resolve("node.key"), keyPem))
                 .start(system);
     }

@@ -1,9 +1,14 @@
 package dev.casty.dashboard.web;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -28,17 +33,17 @@ final class ServerTls {
      * @throws IllegalArgumentException if a file can't be read or parsed
      */
     static SSLContext load(Path certificate, Path key) {
+        byte[] chain;
         SSLContext server;
-        try {
-            server = build(SslContextBuilder.forServer(certificate.toFile(), key.toFile()));
-        } catch (SSLException | IllegalArgumentException e) {
+        try (var keyFile = Files.newInputStream(key)) {
+            chain = readCertificates(certificate);
+            server = build(SslContextBuilder.forServer(new ByteArrayInputStream(chain), keyFile));
+        } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the dashboard can't use the certificate " + certificate + " with the key " + key + ": "
-                            + e.getMessage(),
-                    e);
+                    "the dashboard can't use the certificate " + certificate + " with the key " + key + ": " + e, e);
         }
         try {
-            handshake(build(SslContextBuilder.forClient().trustManager(certificate.toFile())), server);
+            handshake(build(SslContextBuilder.forClient().trustManager(new ByteArrayInputStream(chain))), server);
         } catch (SSLException | IllegalArgumentException e) {
             LOG.warn(
                     "The dashboard failed a test of its TLS handshake, so clients may be unable to connect. Check that"
@@ -48,6 +53,13 @@ final class ServerTls {
                     e.getMessage());
         }
         return server;
+    }
+
+    /** Replaces labels such as {@code X509 CERTIFICATE}, which Netty 4.2.22 would skip, with the standard one. */
+    private static byte[] readCertificates(Path file) throws IOException {
+        return Files.readString(file, ISO_8859_1)
+                .replaceAll("(-BEGIN|-END) [A-Z0-9.]++ CERTIFICATE-", "$1 CERTIFICATE-")
+                .getBytes(ISO_8859_1);
     }
 
     private static SSLContext build(SslContextBuilder builder) throws SSLException {

@@ -20,19 +20,25 @@ import java.util.regex.Pattern;
  * The text of a PEM file. Its blocks may contain any whitespace, as in the lax syntax of RFC 7468 §3, so a file may have
  * trailing spaces, be indented, or be on one line.
  *
- * @param text the file's bytes, with the whitespace in each block replaced by line breaks
+ * @param text the file's bytes, with the whitespace in each block replaced by line breaks, and with the standard label
+ *     on each certificate
  */
 record PemFile(Path path, String text) {
     private static final Pattern BLOCK = Pattern.compile("(-BEGIN ([^-\\r\\n]*+)-++)([A-Za-z0-9+/=\\s]++)(?=-++END )");
     private static final Pattern WHITESPACE = Pattern.compile("\\s++");
     private static final Pattern CERTIFICATE_START = Pattern.compile("-BEGIN [^-\\r\\n]*CERTIFICATE-");
 
+    /** Such as {@code X509 CERTIFICATE}, which Netty 4.2.22 would skip, although earlier versions read it. */
+    private static final Pattern OTHER_LABEL = Pattern.compile("(-BEGIN|-END) [A-Z0-9.]++ CERTIFICATE-");
+
     /** The tag of an ASN.1 sequence, with which every DER file starts. */
     private static final char DER_START = 0x30;
 
     static PemFile read(Path path) throws TlsFileException {
         try {
-            var text = Files.readString(path, StandardCharsets.ISO_8859_1);
+            var text = OTHER_LABEL
+                    .matcher(Files.readString(path, StandardCharsets.ISO_8859_1))
+                    .replaceAll("$1 CERTIFICATE-");
             return new PemFile(path, BLOCK.matcher(text).replaceAll(block -> "$1\n" + linesOf(block) + "\n"));
         } catch (NoSuchFileException e) {
             throw new TlsFileException(path, "the file does not exist", e);

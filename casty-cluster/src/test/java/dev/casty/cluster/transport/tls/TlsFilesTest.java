@@ -40,7 +40,8 @@ class TlsFilesTest {
         NO_LINE_BREAKS(text -> text.replace("\n", "")),
         BYTE_ORDER_MARK(text -> "\u00ef\u00bb\u00bf" + text),
         NOTES(text -> "Bag Attributes\n    friendlyName: $1\n" + text + "\n# renewed in May\n"),
-        OLD_LABEL(text -> text.replace(" CERTIFICATE-", " X509 CERTIFICATE-"));
+        OLD_LABEL(text -> text.replace(" CERTIFICATE-", " X509 CERTIFICATE-")),
+        OPENSSL_LABEL(text -> text.replace(" CERTIFICATE-", " TRUSTED CERTIFICATE-"));
 
         @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
         final UnaryOperator<String> change;
