@@ -70,7 +70,7 @@ final class OutboundBuffer {
         var all = new ArrayList<>(full);
         all.add(last);
         full.clear();
-        return all;
+        return List.copyOf(all);
     }
 
     /** Releases all batches and discards any later items. */

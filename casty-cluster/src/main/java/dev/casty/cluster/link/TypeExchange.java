@@ -6,6 +6,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.runtime.durable.signature.Signatures;
 import io.netty.buffer.ByteBuf;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -121,7 +122,7 @@ public final class TypeExchange {
         } catch (CodecException e) {
             // The trailer held only the marker. The message can be handled without headers.
         }
-        return headers;
+        return Collections.unmodifiableMap(headers);
     }
 
     /** Returns whether the value may be followed by a trailer. */

@@ -38,7 +38,7 @@ final class ActorIndexWriter {
         if (actor.hosting().pool() != null) {
             files.add(listing(actor, "pools", table));
         }
-        return files;
+        return List.copyOf(files);
     }
 
     private static Resource listing(ActorModel actor, String folder, String table) {

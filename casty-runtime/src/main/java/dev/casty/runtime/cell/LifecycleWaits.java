@@ -94,7 +94,7 @@ final class LifecycleWaits {
                 children.visit(remaining::add);
             }
         }
-        return waits;
+        return List.copyOf(waits);
     }
 
     private static boolean isWithin(Cell descendant, Cell root) {

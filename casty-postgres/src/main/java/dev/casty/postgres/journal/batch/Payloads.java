@@ -43,6 +43,6 @@ public final class Payloads {
                             + count + " entries",
                     e);
         }
-        return payloads;
+        return List.copyOf(payloads);
     }
 }

@@ -316,7 +316,7 @@ public final class TypeTableReader {
         }
         var messages = new ArrayList<Alternative>();
         addLeaves((DeclaredType) type, element.get(), where, messages);
-        return messages;
+        return List.copyOf(messages);
     }
 
     private void addLeaves(DeclaredType type, TypeElement element, Element where, List<Alternative> messages) {

@@ -47,7 +47,7 @@ public final class ConfiguredNames {
                     .map(other -> taken(Code.INVALID_POOL, pool.origin(), "pool", pool.name(), other))
                     .ifPresent(violations::add);
         }
-        return violations;
+        return List.copyOf(violations);
     }
 
     /** Returns the class that already has the name. */

@@ -77,7 +77,7 @@ final class OriginalCollections<A> {
                 reattached.add(each);
             }
         }
-        return reattached;
+        return List.copyOf(reattached);
     }
 
     private boolean canTakeBack(CollectionTracker<A> tracker) {

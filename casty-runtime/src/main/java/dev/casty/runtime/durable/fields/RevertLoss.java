@@ -52,7 +52,7 @@ record RevertLoss(
                 }
             }
         }
-        return losses;
+        return List.copyOf(losses);
     }
 
     private static @Nullable StoredField whole(@Nullable StoredField field) {

@@ -32,22 +32,26 @@ public final class ChangedComponents {
 
     /** Collects the changed components, and returns whether the types differ outside of any record. */
     private boolean differ(TypeShape stored, TypeShape current) {
-        if (stored instanceof Elements before && current instanceof Elements now) {
-            return differ(before.element(), now.element());
-        } else if (stored instanceof Entries before && current instanceof Entries now) {
-            boolean keysDiffer = differ(before.key(), now.key());
-            return differ(before.value(), now.value()) || keysDiffer;
-        } else if (stored instanceof Composite before && current instanceof Composite now) {
-            if (visited.add(List.of(before, now))) {
-                before.byName().forEach((name, type) -> {
-                    var own = now.find(name);
-                    if (own == null || differ(type, own)) {
-                        names.add(name);
-                    }
-                });
+        return switch (stored) {
+            case Elements before when current instanceof Elements now -> differ(before.element(), now.element());
+            case Entries before
+            when current instanceof Entries now -> {
+                boolean keysDiffer = differ(before.key(), now.key());
+                yield differ(before.value(), now.value()) || keysDiffer;
             }
-            return false;
-        }
-        return !stored.equals(current);
+            case Composite before
+            when current instanceof Composite now -> {
+                if (visited.add(List.of(before, now))) {
+                    before.byName().forEach((name, type) -> {
+                        var own = now.find(name);
+                        if (own == null || differ(type, own)) {
+                            names.add(name);
+                        }
+                    });
+                }
+                yield false;
+            }
+            default -> !stored.equals(current);
+        };
     }
 }
