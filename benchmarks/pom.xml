@@ -14,6 +14,7 @@
   <description>Workload benchmarks of Casty and its peers, and JMH microbenchmarks. Built only with -Pbenchmarks, as in CI.</description>
 
   <properties>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -26,11 +27,11 @@
 
     <pekko.version>1.7.0</pekko.version>
     <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
-    <vertx.version>5.2.3</vertx.version>
-    <rocksdb.version>9.8.4</rocksdb.version>
+    <vertx.version>5.2.5</vertx.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <dbos.version>1.1.0-m6</dbos.version>
     <hikari.version>7.1.0</hikari.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
   </properties>
 

@@ -25,7 +25,7 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
     </dependency>
 
     <!-- The jars to compare. The check fails if a released jar with an API has no counterpart here. -->

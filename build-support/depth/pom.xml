@@ -39,7 +39,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <version>2.22.4</version>
+      <version>2.23.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

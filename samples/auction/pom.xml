@@ -14,7 +14,7 @@
   <name>Casty Sample: Auction</name>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <exec.skip>false</exec.skip>
     <exec.mainClass>casty.samples.auction.AuctionService</exec.mainClass>
     <maven.compiler.parameters>true</maven.compiler.parameters>

@@ -15,8 +15,8 @@
 
   <properties>
     <casty.version>${project.version}</casty.version>
-    <kotlin.version>2.4.21</kotlin.version>
-    <kotlin.compiler.jvmTarget>21</kotlin.compiler.jvmTarget>
+    <kotlin.version>2.5.0</kotlin.version>
+    <kotlin.compiler.jvmTarget>${maven.compiler.release}</kotlin.compiler.jvmTarget>
     <!-- A daemon would outlive the build and keep using the Java version that started it. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>

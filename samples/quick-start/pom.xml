@@ -2,7 +2,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <exec.executable>java</exec.executable>
     <exec.args>-cp %classpath Cart</exec.args>
   </properties>
@@ -19,10 +19,10 @@
         <compilerArgs><arg>-Acasty.defaults=3</arg></compilerArgs>
       </configuration>
     </plugin>
-    <!-- Finds an installed JDK 21 or newer when Maven itself runs on an older Java. -->
+    <!-- Finds an installed JDK 25 or newer when Maven itself runs on an older Java. -->
     <plugin>
       <artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
-      <configuration><version>[21,)</version><useJdk>Never</useJdk></configuration>
+      <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
       <executions><execution><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
     </plugin>
   </plugins></build>

@@ -14,7 +14,7 @@
   <name>Casty Sample: Shop Service</name>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <exec.skip>false</exec.skip>
     <exec.mainClass>casty.samples.service.ShopService</exec.mainClass>
   </properties>

@@ -20,8 +20,8 @@
     <forks.quick>2</forks.quick>
     <forks.deep>4</forks.deep>
     <!-- The versions that the starter's Spring Boot manages. -->
-    <spring.version>7.1.0</spring.version>
-    <hibernate.version>7.4.15.Final</hibernate.version>
+    <spring.version>7.1.1</spring.version>
+    <hibernate.version>7.4.18.Final</hibernate.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <netty.oldest.version>4.1.112.Final</netty.oldest.version>
     <netty.unsupported.version>4.1.50.Final</netty.unsupported.version>
@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.eclipse.lsp4j</groupId>
       <artifactId>org.eclipse.lsp4j</artifactId>
-      <version>0.24.0</version>
+      <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
     <!-- For projections that use JPA. -->

@@ -1,11 +1,11 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.0</version>
+    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.1</version>
   </parent>
   <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
     <casty.version>0.1.0-SNAPSHOT</casty.version>
   </properties>
   <dependencies>
@@ -37,10 +37,10 @@
       </plugin>
       <!-- Builds an executable jar. -->
       <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
-      <!-- Finds an installed JDK 21 or newer when Maven itself runs on an older Java. -->
+      <!-- Finds an installed JDK 25 or newer when Maven itself runs on an older Java. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
-        <configuration><version>[21,)</version><useJdk>Never</useJdk></configuration>
+        <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
         <executions><execution><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
       </plugin>
     </plugins>

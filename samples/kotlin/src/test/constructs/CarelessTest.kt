@@ -57,7 +57,7 @@ class Savings(owner: String) {
 class Paymaster(private val owner: String) {
     @On
     fun change(change: Savings.Change, ctx: PaymasterContext) {
-        runCatching { SavingsRef.of(ctx, owner).ask(change) }
+        val _ = runCatching { SavingsRef.of(ctx, owner).ask(change) }
     }
 }
 

@@ -18,12 +18,12 @@ final class Cart {
         return List.copyOf(items);
     }
 
-    public static void main(String[] args) {
+    static void main() {
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("cart", CartRef.spec());
             cart.add("teapot");
             cart.add("kettle");
-            System.out.println("in the cart: " + cart.items());
+            IO.println("in the cart: " + cart.items());
         }
     }
 }

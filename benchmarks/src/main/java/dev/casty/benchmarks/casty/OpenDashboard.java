@@ -20,7 +20,6 @@ final class OpenDashboard {
         var pages = DashboardPages.of(system);
         var browser = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("browser").factory());
-        var unused =
-                browser.scheduleWithFixedDelay(() -> VIEWS.forEach(pages::get), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = browser.scheduleWithFixedDelay(() -> VIEWS.forEach(pages::get), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

@@ -100,7 +100,7 @@ public final class CompileTime {
                 "-d",
                 fresh("classes").toString(),
                 "--release",
-                "21"));
+                "25"));
         options.addAll(extraOptions);
         var output = new StringWriter();
         long startNanos = System.nanoTime();

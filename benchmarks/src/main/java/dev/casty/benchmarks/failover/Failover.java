@@ -104,7 +104,7 @@ final class Failover {
                 victim.kill();
             }
             for (var each : turnstiles) {
-                var unused = each.askAsync(new Turnstile.Where()).thenAccept(node -> {
+                var _ = each.askAsync(new Turnstile.Where()).thenAccept(node -> {
                     if (!node.equals(victim.nodeId())) {
                         answered.putIfAbsent(each, System.nanoTime());
                     }

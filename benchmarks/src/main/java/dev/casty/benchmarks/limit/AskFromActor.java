@@ -66,7 +66,7 @@ final class AskFromActor extends PoolScenario {
         }
 
         private void askNext() {
-            var unused = server.ask(asked).thenAccept(number -> tell(new Answered(number)));
+            var _ = server.ask(asked).thenAccept(number -> tell(new Answered(number)));
         }
 
         private long askAll(long count) {

@@ -100,7 +100,7 @@ final class Bank extends PoolScenario {
                     balance -= transfer.amount;
                     pending = transfer;
                     var reply = new CompletableFuture<Integer>();
-                    var unused = reply.thenAccept(amount -> tell(new Deposited(amount)));
+                    var _ = reply.thenAccept(amount -> tell(new Deposited(amount)));
                     transfer.to.tell(new Deposit(transfer.amount, reply));
                 }
                 case Deposit deposit -> {

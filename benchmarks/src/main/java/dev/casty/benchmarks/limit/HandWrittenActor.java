@@ -91,7 +91,7 @@ abstract class HandWrittenActor<M> implements Runnable {
         var last = handled;
         scheduled = 0;
         if (newest != last && SCHEDULED.compareAndSet(this, 0, 1)) {
-            var unused = pool.externalSubmit(ForkJoinTask.adapt(this));
+            var _ = pool.externalSubmit(ForkJoinTask.adapt(this));
         }
     }
 

@@ -83,7 +83,7 @@ public final class OverloadFork {
     private void request(Runnable whenDone) {
         open.increment();
         long sent = System.nanoTime();
-        var unused = requests.start().thenAccept(hasSucceeded -> {
+        var _ = requests.start().thenAccept(hasSucceeded -> {
             successes.add(hasSucceeded && System.nanoTime() - sent < TIMEOUT ? 1 : 0);
             open.decrement();
             whenDone.run();

@@ -57,7 +57,7 @@ final class PoolFork implements ParentJvm.CommandHandler {
     }
 
     private void submit(Job job, long startNanos) {
-        var unused = pool.apply(job).whenComplete((nanos, failure) -> {
+        var _ = pool.apply(job).whenComplete((nanos, failure) -> {
             if (failure == null) {
                 latencies.recordValue(System.nanoTime() - startNanos);
                 busyNanos.add(nanos);

@@ -70,7 +70,7 @@ final class EchoClient extends ChannelInboundHandlerAdapter implements Scenario 
     private void write(long frames) {
         for (long left = Math.min(frames, unsent); left > 0; left--) {
             unsent--;
-            var unused = channel.write(
+            var _ = channel.write(
                     channel.alloc().buffer(traffic.bytes()).writeZero(traffic.bytes()), channel.voidPromise());
         }
         channel.flush();
@@ -97,6 +97,6 @@ final class EchoClient extends ChannelInboundHandlerAdapter implements Scenario 
 
     @Override
     public void close() {
-        var unused = group.shutdownGracefully();
+        var _ = group.shutdownGracefully();
     }
 }

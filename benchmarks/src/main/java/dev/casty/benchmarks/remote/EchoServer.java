@@ -35,7 +35,7 @@ final class EchoServer {
     private static final class Echo extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            var unused = context.write(bytes);
+            var _ = context.write(bytes);
         }
 
         @Override

@@ -21,7 +21,7 @@ final class Screen {
 
     @OnStart
     void start(ScreenContext ctx) {
-        var unused = ctx.subscribe(ticker, EventPosition.START);
+        var _ = ctx.subscribe(ticker, EventPosition.START);
     }
 
     @On

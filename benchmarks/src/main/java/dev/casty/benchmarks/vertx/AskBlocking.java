@@ -12,7 +12,7 @@ final class AskBlocking extends VertxScenario {
     AskBlocking() {
         deploy(new Server());
         var options = new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD);
-        var unused = vertx.deployVerticle(new Asker(), options).await();
+        var _ = vertx.deployVerticle(new Asker(), options).await();
     }
 
     @Override

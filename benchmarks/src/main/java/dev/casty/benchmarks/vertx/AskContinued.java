@@ -42,7 +42,7 @@ final class AskContinued extends VertxScenario {
         }
 
         private void askNext() {
-            var unused = vertx.eventBus()
+            var _ = vertx.eventBus()
                     .<Long>request(Server.ADDRESS, new Server.Next(asked), LOCAL)
                     .onSuccess(this::answered)
                     .onFailure(done::completeExceptionally);

@@ -105,7 +105,7 @@ final class Bank extends VertxScenario {
         private void transfer(Transfer transfer) {
             balance -= transfer.amount;
             consumer.pause();
-            var unused = vertx.eventBus()
+            var _ = vertx.eventBus()
                     .<Integer>request(transfer.to, new Deposit(transfer.amount), LOCAL)
                     .onSuccess(answer -> {
                         send(TELLER, new Transferred(answer.body()));

@@ -21,7 +21,7 @@ final class Create extends VertxScenario {
         for (long i = 0; i < Workload.CREATED_ACTORS; i++) {
             var work = new Work(i);
             var worker = new Worker("worker-" + i, tally);
-            var unused = vertx.deployVerticle(worker).onSuccess(id -> send(worker.address, work));
+            var _ = vertx.deployVerticle(worker).onSuccess(id -> send(worker.address, work));
         }
         return tally.await();
     }
@@ -40,7 +40,7 @@ final class Create extends VertxScenario {
         @Override
         void receive(Message<Object> message) {
             number = ((Work) message.body()).number;
-            var unused = vertx.undeploy(deploymentID());
+            var _ = vertx.undeploy(deploymentID());
         }
 
         @Override

@@ -10,7 +10,7 @@ final class Idle extends VertxScenario {
         var tally = new Tally(size);
         for (int i = 0; i < size; i++) {
             var sleeper = new Sleeper("sleeper-" + i);
-            var unused = vertx.deployVerticle(sleeper).onSuccess(id -> send(sleeper.address, new Wake(tally)));
+            var _ = vertx.deployVerticle(sleeper).onSuccess(id -> send(sleeper.address, new Wake(tally)));
         }
         return tally.await();
     }

@@ -12,7 +12,7 @@ abstract class VertxScenario implements Scenario {
     }
 
     final void deploy(AddressedVerticle verticle) {
-        var unused = vertx.deployVerticle(verticle).await();
+        var _ = vertx.deployVerticle(verticle).await();
     }
 
     final void send(String to, Object message) {
@@ -21,6 +21,6 @@ abstract class VertxScenario implements Scenario {
 
     @Override
     public void close() {
-        var unused = vertx.close().await();
+        var _ = vertx.close().await();
     }
 }

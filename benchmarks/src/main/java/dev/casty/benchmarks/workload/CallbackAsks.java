@@ -15,7 +15,7 @@ final class CallbackAsks {
         var sum = new LongAdder();
         for (long i = 0; i < size; i++) {
             free.acquire();
-            var unused = ask.apply(i).thenAccept(answer -> {
+            var _ = ask.apply(i).thenAccept(answer -> {
                 sum.add(answer);
                 free.release();
             });

@@ -30,9 +30,9 @@ final class EclipseProjects {
                 """.formatted(
                             Workspace.GENERATED, Defaults.NEWEST.option().substring("-A".length())));
             workspace.write(module + "/.settings/org.eclipse.jdt.core.prefs", """
-                org.eclipse.jdt.core.compiler.compliance=21
-                org.eclipse.jdt.core.compiler.source=21
-                org.eclipse.jdt.core.compiler.codegen.targetPlatform=21
+                org.eclipse.jdt.core.compiler.compliance=25
+                org.eclipse.jdt.core.compiler.source=25
+                org.eclipse.jdt.core.compiler.codegen.targetPlatform=25
                 org.eclipse.jdt.core.compiler.processAnnotations=enabled
                 """);
         }

@@ -31,7 +31,7 @@ public final class EditorClient {
                 path,
                 file.getDiagnostics().stream()
                         .filter(each -> each.getSeverity() == DiagnosticSeverity.Error)
-                        .map(each -> each.getMessage())
+                        .map(each -> each.getMessage().getLeft())
                         .toList());
         awaited.getOrDefault(path, new CompletableFuture<>()).complete(null);
     }

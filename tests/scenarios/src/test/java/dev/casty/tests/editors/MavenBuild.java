@@ -50,7 +50,7 @@ final class MavenBuild {
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>shop</groupId><artifactId>%s</artifactId><version>1</version>
-              <properties><maven.compiler.release>21</maven.compiler.release></properties>
+              <properties><maven.compiler.release>25</maven.compiler.release></properties>
               %s
               <build><plugins>
                 <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
