@@ -161,12 +161,22 @@ record Source(Program program) {
         var parent = program.declared(Sum.class).stream()
                 .filter(each -> each.subtypes().contains(product))
                 .findFirst();
-        return stableName(product.name(), parent.isPresent() ? "" : "app.{A}$") + dropped(product.name()) + "record "
+        return storedNames(product.name(), parent.orElse(null)) + dropped(product.name()) + "record "
                 + java(product)
                 + product.parts().stream()
                         .map(each -> variable(each, program.javaName(each.name())))
                         .collect(joining(", ", "(", ")"))
                 + parent.map(each -> " implements " + each.name()).orElse("") + " {}";
+    }
+
+    /** A renamed event of a sealed type keeps both its binary name and its name as a subtype. */
+    private String storedNames(String stored, @Nullable Sum parent) {
+        if (parent == null) {
+            return stableName(stored, "app.{A}$");
+        } else if (parent.equals(program.carriers.get(Carrier.EVENT)) && program.renamed.contains(stored)) {
+            return stableName(stored, "app.{A}$") + "@SubtypeName(\"" + stored + "\") ";
+        }
+        return stableName(stored, "");
     }
 
     private String variable(Part part, String name) {
