@@ -78,13 +78,21 @@ public final class SagaWriter {
     }
 
     /**
-     * Returns empty classes in place of those that a saga gets. After an error the compiler runs no further round, so every use of them
-     * would be a follow-up error.
+     * Returns empty classes in place of those that a saga gets. After an error the compiler runs no further round, so
+     * every use of them would be a follow-up error.
+     *
+     * <p>Nothing uses the dispatch class, but its earlier version doesn't compile against an empty actor. Eclipse would
+     * delete that file, and then abort the build if a later pass looks for the class.
      */
     public static List<GeneratedFile> placeholders(SagaModel saga) {
         var file = new SourceFile(saga.declaration(), Set.of(), Set.of());
-        var prefix = saga.context().simpleName().replaceFirst("Context$", "");
-        return Stream.of(saga.actor(), saga.context(), saga.context().peerClass(prefix + "Ref"))
+        var context = saga.context();
+        var prefix = context.simpleName().replaceFirst("Context$", "");
+        return Stream.of(
+                        saga.actor(),
+                        context,
+                        context.peerClass(prefix + "Ref"),
+                        context.peerClass(prefix + "Dispatch"))
                 .map(each -> file.build(file.visibleClassBuilder(each)))
                 .toList();
     }

@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** Saves generated edits, and compares the incremental build after each with a clean one. */
+/** Saves edits, and compares the incremental build after each with a clean one. */
 final class EditingSession {
     final Workspace workspace;
 
-    private final Developer developer;
+    private final Supplier<Save> saves;
     private final Path cleanOutput;
     private final List<String> history = new ArrayList<>();
     private Save last;
@@ -22,18 +23,24 @@ final class EditingSession {
     private int correct;
     private int rejectedByCasty;
 
-    /** Creates the application's sources. */
-    EditingSession(long seed, Path scratch) throws IOException {
-        developer = new Developer(seed);
-        workspace = new Workspace(scratch.resolve("workspace"), developer.modules());
+    /** Creates the application's sources from the first of the saves. */
+    EditingSession(List<String> modules, Supplier<Save> saves, Path scratch) throws IOException {
+        this.saves = saves;
+        workspace = new Workspace(scratch.resolve("workspace"), modules);
         cleanOutput = scratch.resolve("clean");
-        last = developer.next();
+        last = saves.get();
         workspace.apply(last);
     }
 
-    void edit(int saves, IncrementalBuild tool) throws Exception {
-        for (int done = 0; done < saves; done++) {
-            last = developer.next();
+    /** Returns a session whose application and edits are generated from a seed. */
+    static EditingSession generated(long seed, Path scratch) throws IOException {
+        var developer = new Developer(seed);
+        return new EditingSession(developer.modules(), developer::next, scratch);
+    }
+
+    void edit(int count, IncrementalBuild tool) throws Exception {
+        for (int done = 0; done < count; done++) {
+            last = saves.get();
             workspace.apply(last);
             check(last.description(), tool);
         }
@@ -71,7 +78,8 @@ final class EditingSession {
     }
 
     private static List<String> differences(Outcome clean, Outcome actual) throws IOException {
-        if (!actual.castyErrors().equals(clean.castyErrors())
+        if (actual.isAborted()
+                || !actual.castyErrors().equals(clean.castyErrors())
                 || actual.errors().isEmpty() != clean.errors().isEmpty()) {
             return List.of("expected the errors " + clean.errors(), "but got " + actual.errors());
         }

@@ -25,7 +25,7 @@ class GeneratedEditsTest {
         Tools.program("jdtls");
         Seeds.forEach(Depth.of(1, 1, 10), seed -> {
             var folder = scratch.resolve(Long.toString(seed));
-            var session = new EditingSession(seed, folder);
+            var session = EditingSession.generated(seed, folder);
             if (seed % 4 == 1) {
                 MavenBuild.run(session.workspace, "compile");
             }
@@ -48,7 +48,7 @@ class GeneratedEditsTest {
     void gradlesIncrementalBuildEqualsACleanBuild() throws Exception {
         Tools.program("gradle");
         Seeds.forEach(Depth.of(1, 1, 4), seed -> {
-            var session = new EditingSession(seed, scratch.resolve(Long.toString(seed)));
+            var session = EditingSession.generated(seed, scratch.resolve(Long.toString(seed)));
             try (var gradle = new GradleBuild(session.workspace, scratch.resolve("gradle"))) {
                 session.check("the first build", gradle);
                 session.edit(SAVES / 2, gradle);

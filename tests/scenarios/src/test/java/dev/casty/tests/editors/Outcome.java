@@ -20,6 +20,13 @@ record Outcome(List<String> errors, Path generated, Path classes) {
     /** Which of two colliding actors gets the error depends on the order of their files. */
     private static final String COLLISION = "[CASTY-0704]";
 
+    private static final String ABORTED = "The project was not built since the source file";
+
+    /** Returns whether Eclipse has given up the build, and shows one error about that instead of all others. */
+    boolean isAborted() {
+        return errors.stream().anyMatch(each -> each.contains(ABORTED));
+    }
+
     /** Returns the first line of each error that Casty has reported. */
     Set<String> castyErrors() {
         return errors.stream()
