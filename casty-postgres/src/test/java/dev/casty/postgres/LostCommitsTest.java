@@ -11,6 +11,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.SupersededException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -36,19 +37,28 @@ class LostCommitsTest {
         sql.run(forEachTable("CREATE TABLE $.backup_# AS TABLE $.casty_#"));
     }
 
+    /**
+     * Starts a transaction that empties each table with the given statement, and fills it from the backup. Every
+     * transaction of a node starts at the writer table, so locking that first avoids a deadlock, and a serialization
+     * failure if the server's default isolation level is higher.
+     */
+    private Connection beginRestore(String emptyTable) throws SQLException {
+        return sql.hold("LOCK $.casty_writer;" + forEachTable(emptyTable + "; INSERT INTO $.casty_# TABLE $.backup_#"));
+    }
+
     /** Keeps the tables' files, so that only the batch counters show the loss. */
-    private void restoreRows() {
-        sql.run(forEachTable("DELETE FROM $.casty_#; INSERT INTO $.casty_# TABLE $.backup_#"));
+    private void restoreRows() throws SQLException {
+        try (var restore = beginRestore("DELETE FROM $.casty_#")) {
+            restore.commit();
+        }
     }
 
     /**
      * Creates new files, as {@code pg_restore} does. The operation is requested before the restore commits, because the
-     * node's maintenance could otherwise notice the restore first. Every transaction of the node starts at the writer
-     * table, so locking that first avoids a deadlock.
+     * node's maintenance could otherwise notice the restore first.
      */
     private <T> CompletableFuture<T> restoreDumpDuring(Supplier<CompletableFuture<T>> operation) throws SQLException {
-        try (var restore = sql.hold("LOCK $.casty_writer;"
-                + forEachTable("TRUNCATE $.casty_# CASCADE; INSERT INTO $.casty_# TABLE $.backup_#"))) {
+        try (var restore = beginRestore("TRUNCATE $.casty_# CASCADE")) {
             var result = operation.get();
             restore.commit();
             return result;
@@ -61,7 +71,7 @@ class LostCommitsTest {
     }
 
     @Test
-    void aSingleProcessStopsInsteadOfWritingAfterALoss() {
+    void aSingleProcessStopsInsteadOfWritingAfterALoss() throws SQLException {
         try (var open = journal.open()) {
             backUp();
             append(open, "/sender", 1, Kind.CHANGE, "lost").join();
@@ -78,7 +88,7 @@ class LostCommitsTest {
 
     @Test
     @Slow
-    void anIdleProcessNoticesALoss() {
+    void anIdleProcessNoticesALoss() throws SQLException {
         try (var open = journal.lease(Duration.ofMillis(250)).open()) {
             backUp();
             append(open, "/a", 1, Kind.CHANGE, "lost").join();
@@ -89,7 +99,7 @@ class LostCommitsTest {
     }
 
     @Test
-    void aNodeThatHasLostCommitsStartsAGenerationForAllNodes() {
+    void aNodeThatHasLostCommitsStartsAGenerationForAllNodes() throws SQLException {
         try (var first = journal.openShared();
                 var second = journal.openShared()) {
             first.fence(7, 1).join();
@@ -136,7 +146,7 @@ class LostCommitsTest {
 
     @Test
     @Slow
-    void aNodeContinuesAfterARestoreFromBeforeItsStart() {
+    void aNodeContinuesAfterARestoreFromBeforeItsStart() throws SQLException {
         journal.open().close();
         backUp();
         try (var node = journal.lease(Duration.ofMillis(250)).openShared()) {
@@ -162,7 +172,7 @@ class LostCommitsTest {
     }
 
     @Test
-    void aProcessDoesNotWriteUnderTheLeaseThatAnotherTookAfterARestore() {
+    void aProcessDoesNotWriteUnderTheLeaseThatAnotherTookAfterARestore() throws SQLException {
         journal.open().close();
         backUp();
         try (var old = journal.open()) {
