@@ -1,6 +1,7 @@
 package dev.casty.tests.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
@@ -15,6 +16,7 @@ import dev.casty.tests.fixtures.Released;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -48,6 +50,21 @@ class CarelessProgramsTest {
                     trials,
                     runOnRelease(FIRST_WITH_VERSION_3, seeds, Defaults.V3, scratch.resolve("right.properties")));
         }
+    }
+
+    /** The inline form commits the first two steps together, so it asks the bank before the first delivery arrives. */
+    @Test
+    void aCrashAtOneSiteCutsOffThePayoutOnlyInAFasterForm(@TempDir Path scratch) throws Exception {
+        var crash = new Faults("", Duration.ZERO, "payee", "payer1", Duration.ZERO);
+
+        var forms = Trials.run(List.of(SagaProgram.generate(799_422_148)), Defaults.V3, scratch).stream()
+                .filter(each -> each.faults().equals(crash))
+                .toList();
+
+        assertThat(forms)
+                .extracting(Trial::form, Trial::isRefusedBeforeCrash, Trial::outcome)
+                .contains(tuple(Form.INLINE, true, Outcome.HELD), tuple(Form.EXTRACTED, false, Outcome.RIGHT));
+        assertThat(problems(forms)).isEmpty();
     }
 
     /** A run that was right must stay so, unless it was lucky: its program loses money if the fault strikes a little later. Prints those by cause. */
@@ -94,15 +111,14 @@ class CarelessProgramsTest {
     }
 
     private static Stream<String> problems(List<Trial> forms) {
-        var inline = forms.getFirst();
         return forms.stream().mapMulti((each, problems) -> {
-            boolean isExcused = each.outcome() == Outcome.HELD && each.program().mayNeedOperator(each.faults());
+            var first = forms.stream().filter(each::isComparableTo).findFirst().orElseThrow();
             if (each.outcome() == Outcome.SILENTLY_WRONG) {
                 problems.accept(each.describe("is silently wrong"));
-            } else if (!each.result().equals(inline.result())) {
-                problems.accept(each.describe("differs from the inline form's " + inline.result()));
+            } else if (!each.result().equals(first.result())) {
+                problems.accept(each.describe("differs from " + first.form() + " with " + first.result()));
             } else if (each.program().isCareful()
-                    && !isExcused
+                    && !each.isExcused()
                     && (each.outcome() != Outcome.RIGHT || each.hasHazard())) {
                 problems.accept(each.describe("is careful, but was rejected or reported"));
             }

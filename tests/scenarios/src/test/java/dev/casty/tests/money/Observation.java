@@ -10,6 +10,7 @@ import java.util.Map;
  * @param step the step at which an unfinished saga is
  * @param hazards the health warnings about code that may lose or duplicate data
  * @param reports what tells an operator that the books may be wrong. For a saga, that is only the final {@code health()}
+ * @param isRefusedBeforeCrash whether the run has crashed after a site had refused
  */
 record Observation(
         Ending ending,
@@ -17,7 +18,8 @@ record Observation(
         List<String> holds,
         String step,
         List<String> hazards,
-        List<String> reports) {
+        List<String> reports,
+        boolean isRefusedBeforeCrash) {
     enum Ending {
         COMPLETED,
         UNDONE,

@@ -32,6 +32,7 @@ final class Runner {
     private final List<String> holds = new ArrayList<>();
     private final List<String> hazards = new ArrayList<>();
     private String step = "";
+    private boolean isRefusedBeforeCrash;
 
     /** The running system, for the ledger, which actors use on their own threads. */
     private volatile @Nullable ActorSystem running;
@@ -63,6 +64,7 @@ final class Runner {
         simulation.provide(World.class, world).provide(Ledger.class, ledger).slowDisk(COMMIT, COMMIT);
         var reply = start();
         if (reachesCrash()) {
+            isRefusedBeforeCrash = world.hasRefused();
             collectHazards();
             simulation.setClock(faults.downtime());
             simulation.crash();
@@ -123,7 +125,7 @@ final class Runner {
         var reports = program instanceof SagaProgram
                 ? system.health().reasons().stream().map(Health.Reason::text).toList()
                 : Stream.concat(hazards.stream(), deadLetters().stream()).toList();
-        return new Observation(ending, balances, holds, step, hazards, reports);
+        return new Observation(ending, balances, holds, step, hazards, reports, isRefusedBeforeCrash);
     }
 
     private Ending sagaEnding() {

@@ -17,6 +17,7 @@ record Trial(
         String result,
         String step,
         boolean hasHazard,
+        boolean isRefusedBeforeCrash,
         String details) {
     static Trial observed(Program program, int run, Form form, Observation seen) {
         var outcome = seen.judge(program.plan());
@@ -30,12 +31,13 @@ record Trial(
                 result,
                 seen.step(),
                 !seen.hazards().isEmpty(),
+                seen.isRefusedBeforeCrash(),
                 details);
     }
 
     static Trial rejected(Program program, int run, Form form, String error) {
         var outcome = Outcome.REJECTED_BY_COMPILER;
-        return new Trial(program, run, form, outcome, outcome.name(), "", false, error);
+        return new Trial(program, run, form, outcome, outcome.name(), "", false, false, error);
     }
 
     String key() {
@@ -44,6 +46,19 @@ record Trial(
 
     Faults faults() {
         return program.runs().get(run);
+    }
+
+    /** Returns whether it waits for an operator, and its faults allow that. */
+    boolean isExcused() {
+        return outcome == Outcome.HELD && program.mayNeedOperator(faults());
+    }
+
+    /**
+     * Returns whether another form must have the same result. A form with fewer commits may have reached its payout when
+     * the crash comes. If the payout then waits for an operator, it has had a fault that a slower form was spared.
+     */
+    boolean isComparableTo(Trial other) {
+        return isRefusedBeforeCrash == other.isRefusedBeforeCrash || !(isRefusedBeforeCrash ? this : other).isExcused();
     }
 
     String describe(String problem) {
