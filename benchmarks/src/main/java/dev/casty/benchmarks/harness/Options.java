@@ -41,7 +41,7 @@ record Options(
         --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
         --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25); payments add SUBJECT+aot
         --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL instead of a temporary server
-        --forks N         JVMs per result in the other parts; by default 1 for parts of the page, and otherwise 5
+        --forks N         JVMs per result in the other parts; by default 3 for parts of the page, and otherwise 5
         --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
         --quick           run just long enough to see that the benchmarks work
         --output FILE     the page to update; by default docs/performance.md for a complete run, and otherwise none
@@ -54,6 +54,7 @@ record Options(
                     Arguments.ids(CartLoad.values()),
                     PaymentArguments.USAGE);
 
+    private static final int FORKS_ON_PAGE = 3;
     private static final Set<String> FLAGS = Set.of("--quick", "--aot");
     private static final Set<String> WITH_VALUE = PaymentArguments.union(
             PaymentArguments.OWN,
@@ -149,12 +150,12 @@ record Options(
         }
     }
 
-    /** Returns the plan for a part. The page has time for only one fork per result. */
+    /** Returns the plan for a part. A part of the page gets just enough forks for a median and a range. */
     Plan plan(Part part) {
         var plan = quick ? Plan.QUICK : Plan.FULL;
         if (forks > 0) {
             return plan.withForks(forks);
         }
-        return Part.ON_PAGE.contains(part) ? plan.withForks(1) : plan;
+        return Part.ON_PAGE.contains(part) && !quick ? plan.withForks(FORKS_ON_PAGE) : plan;
     }
 }

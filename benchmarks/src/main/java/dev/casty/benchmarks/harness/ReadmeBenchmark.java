@@ -2,6 +2,7 @@ package dev.casty.benchmarks.harness;
 
 import dev.casty.benchmarks.carts.CartLoad;
 import dev.casty.benchmarks.carts.CartsBenchmark;
+import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.payments.PaymentCase;
 import dev.casty.benchmarks.payments.PaymentsBenchmark;
@@ -18,8 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Regenerates the README's figures. Unlike the rounds of the {@link Harness}, each of its runs starts new JVMs and a new
- * database, so a range also covers the differences between starts. With {@code --quick}, it only checks that it works.
+ * Regenerates the README's figures. Each of its runs starts new JVMs and a new database, so a range also covers the
+ * differences between starts. With {@code --quick}, it only checks that it works.
  */
 public final class ReadmeBenchmark {
     private static final int RUNS = 3;
@@ -58,7 +59,7 @@ public final class ReadmeBenchmark {
         var workloads = new Workloads(
                 List.of(Workload.PING_PONG_16, Workload.BANK),
                 List.of(Peer.CASTY, Peer.PEKKO_TUNED),
-                options("").plan(Part.WORKLOADS));
+                plan(Part.WORKLOADS));
         requireSuccess(workloads.measure());
         figures.addAgainstPekko("ping-pong in memory, tuned Pekko", ratio(workloads, Workload.PING_PONG_16));
         figures.addAgainstPekko("asks with stashing, tuned Pekko", ratio(workloads, Workload.BANK));
@@ -69,7 +70,7 @@ public final class ReadmeBenchmark {
     }
 
     private void measureRemoteAsks() throws InterruptedException {
-        var remote = new RemoteForks(options("").plan(Part.REMOTE_ASKS));
+        var remote = new RemoteForks(plan(Part.REMOTE_ASKS));
         requireSuccess(remote.measureSingleAsks());
         figures.addAgainstPekko("remote asks, one at a time", remote.singleAskRatio());
     }
@@ -112,6 +113,11 @@ public final class ReadmeBenchmark {
             case SAGA -> "sagas";
             case WALLET, DEPOSIT, STORED_IDS -> throw new AssertionError(conditions);
         };
+    }
+
+    /** Each run yields one value per figure, so it needs only one fork. */
+    private Plan plan(Part part) {
+        return options("").plan(part).withForks(1);
     }
 
     private Options options(String selection) {

@@ -15,6 +15,13 @@ class OptionsTest {
     }
 
     @Test
+    void aResultOnThePageComesFromThreeJvmsByDefault() {
+        assertThat(Options.read().plan(Part.WORKLOADS).forks()).isEqualTo(3);
+        assertThat(Options.read("--quick").plan(Part.WORKLOADS).forks()).isEqualTo(1);
+        assertThat(Options.read("--forks 2").plan(Part.WORKLOADS).forks()).isEqualTo(2);
+    }
+
+    @Test
     void aValueMayContainEqualsSigns() {
         var url = "jdbc:postgresql:shop?user=a&ssl=false";
 
