@@ -29,6 +29,7 @@ final class FaultyProxy implements AutoCloseable {
     private final int port;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicInteger responses = new AtomicInteger();
+    private final AtomicLong responseBytes = new AtomicLong();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytesUntilSilence = new AtomicLong(Long.MAX_VALUE);
     private final Map<Socket, Long> bytesSent = new ConcurrentHashMap<>();
@@ -98,6 +99,7 @@ final class FaultyProxy implements AutoCloseable {
                 }
                 if (isResponse) {
                     responses.incrementAndGet();
+                    responseBytes.addAndGet(read);
                 }
                 out.write(buffer, 0, read);
             }
@@ -168,6 +170,11 @@ final class FaultyProxy implements AutoCloseable {
     /** Returns the approximate number of responses; a large one counts several times. */
     int responses() {
         return responses.get();
+    }
+
+    /** Returns the number of bytes that the server has sent. */
+    long responseBytes() {
+        return responseBytes.get();
     }
 
     @Override

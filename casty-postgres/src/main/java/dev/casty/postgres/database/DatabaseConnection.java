@@ -41,6 +41,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
     private Duration timeout;
     private Backend backend = new Backend(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0, "epoch");
     private boolean cachesPlans = true;
+    private boolean preparesAtFirstUse;
     private boolean forcesBinary;
     private boolean originalAutoCommit;
     private int originalTimeoutMillis;
@@ -127,6 +128,15 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
         driver.setForceBinary(isForced);
         driver.setPrepareThreshold(isForced ? -1 : 1);
         return !isForced;
+    }
+
+    /**
+     * Prepares later statements on the server at their first use instead of their fifth, unless there is a pooler or the
+     * application has set a {@code prepareThreshold}. Until a statement is prepared, its {@code bytea} results arrive as text,
+     * at twice their size.
+     */
+    public void prepareAtFirstUse() {
+        preparesAtFirstUse = true;
     }
 
     void use(Tables resolved) {
@@ -336,6 +346,8 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
             statement = connection.prepareStatement(tables.expand(before + sql + after));
             if (!cachesPlans) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+            } else if (preparesAtFirstUse && hasDefaultThreshold(statement)) {
+                statement.unwrap(PGStatement.class).setPrepareThreshold(1);
             }
             cache.put(sql, statement);
             if (cache.size() > MAX_CACHED_STATEMENTS) {
@@ -343,6 +355,11 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
             }
         }
         return statement;
+    }
+
+    private static boolean hasDefaultThreshold(PreparedStatement statement) throws SQLException {
+        return statement.isWrapperFor(PGStatement.class)
+                && statement.unwrap(PGStatement.class).getPrepareThreshold() == Poolers.DRIVER_PREPARE_THRESHOLD;
     }
 
     private PreparedStatement begin(PreparedStatement statement, Object... parameters) throws SQLException {

@@ -7,7 +7,7 @@ import org.postgresql.PGConnection;
 
 /** Detects a pooler, such as PgBouncer, between the driver and the server. */
 public final class Poolers {
-    private static final int DRIVER_PREPARE_THRESHOLD = 5;
+    static final int DRIVER_PREPARE_THRESHOLD = 5;
 
     private Poolers() {}
 

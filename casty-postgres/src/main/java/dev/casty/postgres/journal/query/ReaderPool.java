@@ -49,14 +49,20 @@ public final class ReaderPool implements AutoCloseable {
             DatabaseConnection.Work<DatabaseConnection> connector,
             int maxReaders,
             Duration timeout) {
-        this.connector = connector;
+        this.connector = () -> asReader(connector.run());
         this.timeout = timeout;
         freeSlots = new Semaphore(maxReaders - 1);
-        permanent = new QueryBatcher(new Reconnecting<>(first, connector), timeout);
+        permanent = new QueryBatcher(new Reconnecting<>(asReader(first), this.connector), timeout);
         connected.add(start("casty-postgres-reader", () -> runPermanent(permanent)));
         if (maxReaders > 1) {
             connected.add(start("casty-postgres-read-backlog", this::watchBacklog));
         }
+    }
+
+    /** An extra reader starts with a backlog, so its first few batches are its largest. */
+    private static DatabaseConnection asReader(DatabaseConnection connection) {
+        connection.prepareAtFirstUse();
+        return connection;
     }
 
     private static Thread start(String name, Runnable task) {
