@@ -32,7 +32,7 @@ public final class Seeds {
 
     /**
      * Runs {@code body} with {@code count} consecutive seeds, and at least with one. Stops at the first failure.
-     * Once there are enough for {@link #checkSample}, {@code -Dcasty.seconds} limits the time in which new ones start.
+     * After the first {@value #MIN_SAMPLE}, {@code -Dcasty.seconds} limits the time in which new ones start.
      *
      * @return the number of seeds that have run, from which any expected totals must be derived
      */
@@ -59,7 +59,15 @@ public final class Seeds {
      * assertions apply to the default seeds, which are known, and to any sample of at least {@value #MIN_SAMPLE}.
      */
     public static void checkSample(long count, Runnable assertions) {
-        if (FIRST == DEFAULT_FIRST || count >= MIN_SAMPLE) {
+        checkSample(count, MIN_SAMPLE, assertions);
+    }
+
+    /**
+     * Like {@link #checkSample(long, Runnable)}, for assertions that need at least {@code minimum} arbitrary seeds,
+     * such as a limit on a high percentile.
+     */
+    public static void checkSample(long count, long minimum, Runnable assertions) {
+        if (FIRST == DEFAULT_FIRST || count >= minimum) {
             once(seed -> assertions.run());
         }
     }

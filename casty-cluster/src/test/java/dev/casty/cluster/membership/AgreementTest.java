@@ -16,7 +16,13 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class AgreementTest {
-    private static final int SEEDS = Depth.of(200, 300, 80_000);
+    /**
+     * The number of seeds that the limit on the 98th percentile needs. About 0.8% of all runs exceed that limit, so a
+     * sample of this size fails by chance four times in a million.
+     */
+    private static final int SAMPLE = 1_500;
+
+    private static final int SEEDS = Depth.of(200, SAMPLE, 80_000);
 
     /** As long as the longest suspicion, so that any suspicion pending at convergence has been resolved. */
     private static final int QUIET = 50;
@@ -29,7 +35,7 @@ class AgreementTest {
         System.out.printf(
                 "%,d seeds: agreed after %d periods (median), %d (99 %%), %d (99.9 %%), %d (most)%n",
                 runs, part(periods, 0.5), part(periods, 0.99), part(periods, 0.999), part(periods, 1));
-        Seeds.checkSample(runs, () -> {
+        Seeds.checkSample(runs, SAMPLE, () -> {
             assertThat(part(periods, 0.5)).isLessThanOrEqualTo(10);
             assertThat(part(periods, 0.98)).isLessThanOrEqualTo(50);
         });
