@@ -45,12 +45,16 @@ final class FaultyDatabase implements AutoCloseable {
         FOR EACH ROW WHEN (NEW.range IS NOT NULL) EXECUTE FUNCTION delay()
         """;
 
-    /** Each batch advances the batch counter of its node, which is a row with a negative id. */
+    /**
+     * Each batch advances the batch counter of its node, which is a row with a negative id. A takeover changes many such
+     * rows, so the transaction's id decides for all of them together.
+     */
     private static final String INTERRUPT_COMMITS = """
         CREATE FUNCTION terminate() RETURNS trigger LANGUAGE plpgsql
         AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(1); RETURN NULL; END';
         CREATE CONSTRAINT TRIGGER terminate AFTER UPDATE ON casty_writer INITIALLY DEFERRED
-        FOR EACH ROW WHEN (NEW.id < -1 AND NEW.batch > OLD.batch AND random() < 0.2) EXECUTE FUNCTION terminate()
+        FOR EACH ROW WHEN (NEW.id < -1 AND NEW.batch > OLD.batch AND hashtext(pg_current_xact_id()::text) % 5 = 0)
+        EXECUTE FUNCTION terminate()
         """;
 
     private static final Runnable NOTHING = () -> {};
@@ -112,7 +116,7 @@ final class FaultyDatabase implements AutoCloseable {
         end.run();
     }
 
-    /** From now on, one batch in five loses its backend just before it commits. */
+    /** From now on, one batch or takeover in five loses its backend just before it commits. */
     void interruptCommits() {
         inTransaction(INTERRUPT_COMMITS, NOTHING);
     }
