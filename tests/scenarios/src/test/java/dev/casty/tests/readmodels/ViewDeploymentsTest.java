@@ -60,9 +60,13 @@ class ViewDeploymentsTest {
         case "leave" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Leave());
         case "visit" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Visit());
         case "forget" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Forget());
-        case "fill" -> java.util.stream.IntStream.range(0, Integer.parseInt(words[1]))
-                .mapToObj(each -> MemberRef.of(system, each).askAsync(new Member.Move("Rome"), Duration.ofMinutes(1)))
-                .toList().stream().mapToInt(each -> each.join()).sum();
+        // In batches, so that no ask's timeout has to cover the whole fill.
+        case "fill" -> java.util.stream.IntStream.range(0, Integer.parseInt(words[1])).boxed()
+                .gather(java.util.stream.Gatherers.windowFixed(1_000))
+                .flatMap(batch -> batch.stream()
+                        .map(each -> MemberRef.of(system, each).askAsync(new Member.Move("Rome"), Duration.ofMinutes(1)))
+                        .toList().stream())
+                .mapToInt(each -> each.join()).sum();
         """;
 
     private static final String QUERIES = COMMANDS + """
