@@ -39,12 +39,6 @@ public final class Catalog implements AutoCloseable {
     private static final String MIGRATION_IS_OFF = "automatic migration is turned off";
     private static final String RUN_SCRIPT = ". Run the statements of PostgresJournal.readModelScript()";
 
-    /** An index that another session is building is invalid too, and must not be dropped. */
-    private static final String COUNT_BUILDS = """
-        SELECT count(*) FROM pg_stat_progress_create_index p JOIN pg_locks l USING (pid)
-        WHERE p.datname = current_database() AND l.relation = to_regclass(?)
-        """;
-
     /** Detects a table that was truncated, or recreated by an earlier release. */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String IF_EMPTIED = """
@@ -258,8 +252,7 @@ public final class Catalog implements AutoCloseable {
     private Outcome build(CatalogItem index, DatabaseConnection connection) throws SQLException {
         if (!migrates) {
             return giveUp(index, MIGRATION_IS_OFF, false);
-        } else if (lacksColumns(index, connection.tables())
-                || connection.queryLong(COUNT_BUILDS, index.relation()) > 0) {
+        } else if (lacksColumns(index, connection.tables()) || isBeingIndexed(index.relation(), connection)) {
             return Outcome.BLOCKED;
         } else if (!findMissing(connection).contains(index)) {
             return Outcome.DONE;
@@ -274,6 +267,11 @@ public final class Catalog implements AutoCloseable {
                     ? Outcome.BLOCKED
                     : giveUp(index, SqlErrorKind.describe(e), false);
         }
+    }
+
+    /** An index that another session is building is invalid too, and must not be dropped. */
+    private static boolean isBeingIndexed(String table, DatabaseConnection connection) throws SQLException {
+        return connection.queryOne("SELECT " + CatalogItem.isBeingIndexed(table), row -> row.getBoolean(1));
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class CatalogScript {
     private static final String SCRIPT = """
         DECLARE
             earlier_timeout text := current_setting('lock_timeout');
+            being_indexed text[] := '{}';
         BEGIN
             -- Waiting for these locks blocks no writer, and cancels an autovacuum.
             SET LOCAL lock_timeout = '3s';
@@ -35,9 +36,32 @@ public final class CatalogScript {
         END
         """;
 
+    /**
+     * A concurrent build holds the table's lock while it waits for older snapshots, such as the script's, so waiting for it
+     * would deadlock. The handler covers a build that gets the lock after the check.
+     */
     @SuppressWarnings("InlineFormatString") // too long to inline
-    private static final String BUILD_IF_SMALL = """
-        IF pg_relation_size(%s) > %s THEN
+    private static final String LOCK_UNLESS_BEING_INDEXED = """
+        BEGIN
+            IF %1$s THEN
+                being_indexed := array_append(being_indexed, %2$s);
+            ELSE
+                %3$s
+            END IF;
+        EXCEPTION WHEN deadlock_detected OR lock_not_available THEN
+            PERFORM pg_stat_clear_snapshot();
+            IF NOT %1$s THEN
+                RAISE;
+            END IF;
+            being_indexed := array_append(being_indexed, %2$s);
+        END;
+        """;
+
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String BUILD_OR_WARN = """
+        IF %s = ANY (being_indexed) THEN
+            RAISE WARNING USING MESSAGE = %s;
+        ELSIF pg_relation_size(%s) > %s THEN
             RAISE WARNING USING MESSAGE = %s;
         ELSE
             DROP INDEX IF EXISTS %s;
@@ -81,23 +105,33 @@ public final class CatalogScript {
 
     private static String lock(CatalogItem item) {
         return item.locks().stream()
-                .map(table -> when(
-                        "NOT " + item.isPresent() + " AND " + CatalogItem.exists(table),
-                        "LOCK TABLE " + table + " IN SHARE UPDATE EXCLUSIVE MODE;"))
+                .map(table -> when("NOT " + item.isPresent() + " AND " + CatalogItem.exists(table), lock(item, table)))
                 .collect(Collectors.joining());
     }
 
-    private static String create(CatalogItem item) {
-        return when("NOT " + item.isPresent(), item.kind() == Kind.INDEX ? buildIfSmall(item) : item.ddl());
+    private static String lock(CatalogItem item, String table) {
+        var lock = "LOCK TABLE " + table + " IN SHARE UPDATE EXCLUSIVE MODE;";
+        return item.kind() == Kind.INDEX
+                ? LOCK_UNLESS_BEING_INDEXED.formatted(CatalogItem.isBeingIndexed(table), literal(table), lock)
+                : lock;
     }
 
-    private static String buildIfSmall(CatalogItem index) {
-        var advice = "Building an index on " + index.relation()
-                + " would block writers. Run, outside of a transaction: " + String.join(" ", index.concurrentBuild());
-        return BUILD_IF_SMALL.formatted(
+    private static String create(CatalogItem item) {
+        return when("NOT " + item.isPresent(), item.kind() == Kind.INDEX ? buildOrWarn(item) : item.ddl());
+    }
+
+    private static String buildOrWarn(CatalogItem index) {
+        var statements = String.join(" ", index.concurrentBuild());
+        var isBusy = "Another session is building an index on " + index.relation() + ". If " + index.name()
+                + " is missing or invalid afterward, run, outside of a transaction: " + statements;
+        var isLarge = "Building an index on " + index.relation()
+                + " would block writers. Run, outside of a transaction: " + statements;
+        return BUILD_OR_WARN.formatted(
+                literal(index.relation()),
+                literal(isBusy),
                 CatalogItem.oid(index.relation()),
                 MAX_INDEXED_BYTES,
-                literal(advice),
+                literal(isLarge),
                 index.name(),
                 index.ddl().strip());
     }

@@ -17,6 +17,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,12 @@ class CatalogTest {
     private static final String VALID_INDEXES =
             "SELECT pg_get_indexdef(indexrelid) FROM pg_index JOIN pg_class c ON c.oid"
                     + " = indrelid WHERE indisvalid AND relnamespace = current_schema::regnamespace ORDER BY 1";
+    private static final String BUILD_PHASES =
+            "SELECT phase FROM pg_stat_progress_create_index WHERE relid = 'casty_rows_debtor'::regclass";
+    private static final String COUNT_WAITERS =
+            "SELECT count(*) FROM pg_locks WHERE relation = 'casty_rows_debtor'::regclass AND NOT granted";
+    private static final String WAITING_TO_COMMIT = "SELECT pid FROM pg_stat_activity JOIN pg_locks USING (pid) WHERE"
+            + " wait_event = 'PgSleep' AND relation = 'casty_rows_debtor'::regclass";
 
     private static Application narrow;
     private static Application wide;
@@ -132,6 +139,71 @@ class CatalogTest {
     }
 
     @Test
+    void aScriptLeavesAnIndexToTheNodeThatIsBuildingIt() throws SQLException {
+        var indexes = dropTheViewsIndex();
+
+        // A concurrent build ends only after all older snapshots.
+        try (var report = hold("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+                var unused = narrow.as(schema::start);
+                var connection = schema.connect();
+                var statement = connection.createStatement()) {
+            eventually().until(() -> schema.strings(BUILD_PHASES).equals(List.of("waiting for old snapshots")));
+
+            statement.execute(script(narrow));
+
+            assertThat(String.valueOf(statement.getWarnings()))
+                    .contains("Another session is building an index", "CREATE INDEX CONCURRENTLY");
+            report.commit();
+            awaitIndexes(indexes);
+        }
+    }
+
+    @Test
+    void aScriptSurvivesADeadlockWithABuildThatBeginsWhileItWaits() throws SQLException {
+        var indexes = dropTheViewsIndex();
+
+        try (var vacuum = hold("LOCK casty_rows_debtor IN SHARE UPDATE EXCLUSIVE MODE");
+                var unused = narrow.as(schema::start)) {
+            eventually().until(() -> schema.strings(COUNT_WAITERS).equals(List.of("1")));
+            var released = CompletableFuture.runAsync(() -> commitWhenTwoWait(vacuum));
+            eventually().until(() -> !schema.strings(WAITING_TO_COMMIT).isEmpty());
+
+            schema.execute(script(narrow));
+
+            released.join();
+            awaitIndexes(indexes);
+        }
+    }
+
+    /** Returns the valid indexes before the drop. */
+    private List<String> dropTheViewsIndex() {
+        deploy(narrow, 1, 100).close();
+        var indexes = schema.strings(VALID_INDEXES);
+        schema.strings("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisprimary AND indrelid ="
+                        + " 'casty_rows_debtor'::regclass")
+                .forEach(index -> schema.execute("DROP INDEX " + index));
+        return indexes;
+    }
+
+    /** Waits in the server, so that a pause of this JVM can't exceed the script's lock timeout. */
+    private static void commitWhenTwoWait(Connection holder) {
+        try (var statement = holder.createStatement()) {
+            statement.execute("""
+                SET statement_timeout = '1min';
+                DO $$ BEGIN WHILE (%s) < 2 LOOP PERFORM pg_sleep(0.01); END LOOP; END $$;
+                COMMIT
+                """.formatted(COUNT_WAITERS));
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void awaitIndexes(List<String> expected) {
+        eventually()
+                .untilAsserted(() -> assertThat(schema.strings(VALID_INDEXES)).isEqualTo(expected));
+    }
+
+    @Test
     void aScriptNamesTheColumnsThatAreEmptyUntilTheDeployment() throws SQLException {
         deploy(narrow, 1, 100).close();
 
@@ -175,6 +247,11 @@ class CatalogTest {
                 "CREATE VIEW receivables AS " + SUM + "; CREATE VIEW notes AS SELECT note FROM casty_view_debtor");
 
         try (var system = deploy(wide, 2, 200)) {
+            // To build an index, the script would need a lock that it gives up on while the backfill writes.
+            eventually()
+                    .untilAsserted(
+                            () -> assertThat(schema.strings(VALID_INDEXES).toString())
+                                    .contains("owed_int8", "since_timestamptz"));
             schema.execute(script(wide));
             assertThat(schema.strings("TABLE receivables")).containsExactly("200");
             assertThat(schema.strings(
@@ -247,9 +324,7 @@ class CatalogTest {
 
         try (var unused = deploy(narrow, 2, 200)) {
             assertThat(schema.strings(SUM)).containsExactly("200");
-            eventually()
-                    .untilAsserted(
-                            () -> assertThat(schema.strings(VALID_INDEXES)).isEqualTo(indexes));
+            awaitIndexes(indexes);
         }
     }
 
