@@ -325,7 +325,7 @@ public final class PostgresJournal implements SharedJournal {
      * <p>The script is one atomic statement, and locks only what it has to change. If a report or a backup has that
      * lock, it fails after 250 ms and can be repeated. It keeps the grants on the SQL views and the objects that depend
      * on them. It doesn't build an index on a table of more than 64 MiB, which would block writers, or on one that another
-     * session is indexing. Instead, it raises a warning with the statements that build the index concurrently.
+     * session is indexing concurrently. Instead, it raises a warning with the statements that build the index.
      */
     public String readModelScript() {
         var tables = database.tables();

@@ -65,10 +65,18 @@ record CatalogItem(
         return "EXISTS (SELECT FROM pg_class WHERE oid = " + oid(relation) + ")";
     }
 
-    /** The table is found through the build's locks, because the progress view hides it from other users. */
     static String isBeingIndexed(String table) {
-        return "EXISTS (SELECT FROM pg_stat_progress_create_index p JOIN pg_locks l USING (pid)"
-                + " WHERE p.datname = current_database() AND l.relation = " + oid(table) + ")";
+        return "EXISTS (" + locksOfBuilds(table) + ")";
+    }
+
+    static String isBeingIndexedConcurrently(String table) {
+        return "EXISTS (" + locksOfBuilds(table) + " AND l.mode = 'ShareUpdateExclusiveLock')";
+    }
+
+    /** The table is found through the build's locks, because the progress view hides it from other users. */
+    private static String locksOfBuilds(String table) {
+        return "SELECT FROM pg_stat_progress_create_index p JOIN pg_locks l USING (pid)"
+                + " WHERE p.datname = current_database() AND l.relation = " + oid(table);
     }
 
     static String oid(String relation) {

@@ -112,7 +112,8 @@ public final class CatalogScript {
     private static String lock(CatalogItem item, String table) {
         var lock = "LOCK TABLE " + table + " IN SHARE UPDATE EXCLUSIVE MODE;";
         return item.kind() == Kind.INDEX
-                ? LOCK_UNLESS_BEING_INDEXED.formatted(CatalogItem.isBeingIndexed(table), literal(table), lock)
+                ? LOCK_UNLESS_BEING_INDEXED.formatted(
+                        CatalogItem.isBeingIndexedConcurrently(table), literal(table), lock)
                 : lock;
     }
 

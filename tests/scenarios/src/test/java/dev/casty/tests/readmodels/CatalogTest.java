@@ -175,6 +175,23 @@ class CatalogTest {
         }
     }
 
+    @Test
+    void aScriptWaitsForAPlainBuildAndThenCreatesItsIndex() {
+        var indexes = dropTheViewsIndex();
+        schema.execute("""
+            CREATE FUNCTION after_a_waiter(key text) RETURNS text IMMUTABLE LANGUAGE plpgsql SET search_path FROM CURRENT
+            AS $$ BEGIN WHILE (%s) = 0 LOOP PERFORM pg_sleep(0.01); END LOOP; RETURN key; END $$
+            """.formatted(COUNT_WAITERS));
+        var build = CompletableFuture.runAsync(() -> schema.execute(
+                "SET statement_timeout = '1min'; CREATE INDEX ON casty_rows_debtor (after_a_waiter(key))"));
+        eventually().until(() -> !schema.strings(BUILD_PHASES).isEmpty());
+
+        schema.execute(script(narrow));
+
+        assertThat(schema.strings(VALID_INDEXES)).containsAll(indexes);
+        build.join();
+    }
+
     /** Returns the valid indexes before the drop. */
     private List<String> dropTheViewsIndex() {
         deploy(narrow, 1, 100).close();
