@@ -75,7 +75,6 @@ final class ClassProcessor {
     private final CollisionChecks collisions;
     private final SchemaGate schemaGate;
     private final SharedCodecs sharedCodecs = new SharedCodecs();
-    private final ImplicitDefaults implicitDefaults = new ImplicitDefaults();
 
     /** The actors to include in the diagram, by name. */
     private final Map<String, ActorModel> diagramActors = new LinkedHashMap<>();
@@ -260,7 +259,6 @@ final class ClassProcessor {
             // A note, because @SuppressWarnings is not in the class file either, and -Werror would fail the build.
             note(DiagnosticFormatter.of(MissingParameterNames.inCluster(actor.declaration())));
         }
-        implicitDefaults.add(type, actor);
         Generator.hints(actor).forEach(this::note);
         if (tool.isIncremental() && storesOrSends(actor, compilation)) {
             noteUntracked(actor, UntrackedExceptions.of(compilation, type, actor));
@@ -285,9 +283,6 @@ final class ClassProcessor {
     /** Called in the last round. */
     void finish(boolean hasErrors, Compilation compilation) {
         schemaGate.finish(hasErrors, compilation);
-        // An empty schema file suggests a new project. An update of one gets the note, so that it passes with -Werror.
-        var kind = schemaGate.hasReportedEmptyFile() ? Kind.WARNING : Kind.NOTE;
-        implicitDefaults.message().ifPresent(each -> environment.getMessager().printMessage(kind, each));
         if (prints("diagram")) {
             note(DiagramWriter.write(diagramActors.values(), diagramUnions.values()));
         }

@@ -65,8 +65,6 @@ final class SchemaGate {
     /** The actors that a file has facts about. */
     private final Set<String> described = new HashSet<>();
 
-    private boolean hasReportedEmptyFile;
-
     /** The check of one class against the file that covers it. */
     private interface Comparison {
         List<Violation> with(SchemaFile file, Baseline baseline);
@@ -131,8 +129,7 @@ final class SchemaGate {
                                     + update));
         } else {
             cause.ifPresent(each -> addRemark(
-                    missingSeverity(actor.defaults().version()),
-                    prefix + "changes that make stored states unreadable are not detected, because " + each));
+                    Kind.NOTE, prefix + "changes that make stored states unreadable are not detected, because " + each));
         }
     }
 
@@ -281,8 +278,6 @@ final class SchemaGate {
             return unmigrated;
         }
         if (!isUpdating) {
-            hasReportedEmptyFile |=
-                    baseline.schema().facts().isEmpty() && !findings.omissions().isEmpty();
             return omissions(evolution, findings, compilation);
         }
         // Once the file has the new version, it no longer shows which messages are older.
@@ -353,7 +348,7 @@ final class SchemaGate {
         addRemark(Kind.NOTE, risk + ". Compile once with -A" + UPDATE + "=true");
     }
 
-    /** Returns the kind of remark about a missing file or a deleted class. */
+    /** Returns the kind of remark about a deleted class. */
     private static Kind missingSeverity(int defaults) {
         return defaults > Defaults.ORIGINAL ? Kind.WARNING : Kind.NOTE;
     }
@@ -361,11 +356,6 @@ final class SchemaGate {
     /** Classes with different defaults can cause the same remark, which is then printed once, as a warning. */
     private void addRemark(Kind kind, String text) {
         remarks.merge(text, kind, (first, second) -> first == Kind.WARNING ? first : second);
-    }
-
-    /** Returns whether an actor has had an error or a warning because its file is still empty. */
-    boolean hasReportedEmptyFile() {
-        return hasReportedEmptyFile;
     }
 
     /** Called in the last round. */

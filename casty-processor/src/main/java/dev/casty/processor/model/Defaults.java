@@ -6,12 +6,12 @@ package dev.casty.processor.model;
  * @param version as the user wrote it, so it may be unknown
  */
 public record Defaults(int version, Source source) {
-    /** The version of programs that select none, which never changes. */
+    /** The oldest version. */
     public static final int ORIGINAL = 1;
 
     public static final int LATEST = 3;
 
-    public static final Defaults IMPLICIT = new Defaults(ORIGINAL, Source.NONE);
+    public static final Defaults IMPLICIT = new Defaults(LATEST, Source.NONE);
 
     /** The version of an actor with operations that selects none, which never changes either. */
     public static final Defaults OF_METHODS = new Defaults(3, Source.METHODS);
