@@ -4,7 +4,6 @@ import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.messaging.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
@@ -15,7 +14,6 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
@@ -180,18 +178,7 @@ record ClusterHost(
                 : wiring.directory.cells().ownership();
     }
 
-    @Override
-    public void uses(MarkedFeature feature) {
-        wiring.versions.uses(feature);
-    }
 
-    @Override
-    public boolean hasLegacyPeers() {
-        return !wiring.links
-                .negotiation()
-                .lacking(Capability.COLLECTION_EDITS, wiring.view.members())
-                .isEmpty();
-    }
 
     @Override
     public void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {

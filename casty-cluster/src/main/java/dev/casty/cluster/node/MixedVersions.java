@@ -6,7 +6,6 @@ import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.Negotiation;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,14 +80,6 @@ final class MixedVersions {
         }
     }
 
-    /** Records that an actor on this node has stored an entry with the feature. */
-    void uses(MarkedFeature feature) {
-        add(
-                switch (feature) {
-                    case CALLS_AND_EVENTS -> Need.CALLS_AND_EVENTS;
-                    case DELIVERY_TERMS -> Need.DELIVERY_TERMS;
-                });
-    }
 
     private void add(Need need) {
         if (!needs.containsKey(need)) {
