@@ -6,6 +6,7 @@ import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.syntax.Arguments;
 import dev.casty.runtime.storage.journal.StateForm;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -57,12 +58,13 @@ public final class Main {
 
     int run(List<String> args) {
         try {
-            return new CommandParser(forms, progress).parse(args).run(out);
+            return Arguments.parse(JournalSyntax.spec(), args, new CommandFactory(forms, progress)::create)
+                    .run(out);
         } catch (UsageException e) {
             return failed(e.getMessage());
         } catch (NoSuchFileException e) {
             return failed(Text.printable(e.getMessage())
-                    + " no longer exists, probably because a running system is using the" + " journal. Retry");
+                    + " no longer exists, probably because a running system is using the journal. Retry");
         } catch (AccessDeniedException e) {
             return failed("permission to read " + Text.printable(e.getMessage())
                     + " was denied. Run the tool as the user that owns the journal");

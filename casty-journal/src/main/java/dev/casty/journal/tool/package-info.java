@@ -1,5 +1,5 @@
 /**
- * The entry point and argument parsing of {@code casty-journal}. The tool treats every byte that it reads from a
+ * The entry point and the syntax of {@code casty-journal}. The tool treats every byte that it reads from a
  * journal as untrusted.
  */
 @NullMarked

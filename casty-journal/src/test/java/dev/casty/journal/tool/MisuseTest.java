@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests argument parsing and the error messages for incorrect usage. */
 class MisuseTest {
@@ -22,59 +24,85 @@ class MisuseTest {
 
     @Test
     void anUnknownCommandIsRejected() {
-        var commands = "list, show, verify, explain, copy, export, import, delete, dead-letters, resend, drop, restore,"
-                + " rescue, rename-cluster, upgrade-tables, help";
-        assertRefused("which command? One of " + commands + "; `casty-journal help` explains them");
-        assertRefused("there is no command 'lits' (did you mean list?); there are " + commands, "lits");
-        assertRefused("there is no command 'eat'; there are " + commands, "eat", "x", "y");
+        assertRefused("a command is required; see `casty-journal --help`");
+        assertRefused("a command is required; see `casty-journal live --help`", "live");
+        assertRefused("Unmatched argument at index 0: 'lits' (did you mean list?); see `casty-journal --help`", "lits");
+        assertRefused("Unmatched arguments from index 0: 'fly', 'x'; see `casty-journal --help`", "fly", "x");
     }
 
     @Test
-    void wrongOperandCountsAndUnknownFlagsAreRejected() {
+    void wrongOperandCountsAreRejected() {
+        assertRefused("Missing required parameter: 'DIR'; see `casty-journal list --help`", "list");
+        assertRefused("Missing required parameter: 'TO'; see `casty-journal copy --help`", "copy", "x");
         assertRefused(
-                "casty-journal list DIR, not 0 words after list. DIR is the journal's directory, or the URL of its"
-                        + " database",
-                "list");
+                "Unmatched argument at index 2: '\\u001b[2J'; see `casty-journal list --help`", "list", "x", "\033[2J");
+    }
+
+    @Test
+    void anUnknownFlagIsNotTakenForAnOperand() {
+        assertRefused("Unknown option: '--yes'; see `casty-journal list --help`", "list", "x", "--yes");
         assertRefused(
-                "casty-journal show DIR PATH [--entries] [--full], not 1 words after show. DIR is the journal's"
-                        + " directory, or the URL of its database, PATH the actor's path, as `list` shows it",
-                "show",
-                "x");
-        assertRefused(
-                "show has no option --entrys (did you mean --entries?): casty-journal show DIR PATH [--entries]"
-                        + " [--full]",
-                "show",
+                "Unknown option: '--dryrun' (did you mean --dry-run?); see `casty-journal copy --help`",
+                "copy",
                 "x",
-                "/y",
-                "--entrys");
-        assertRefused("list has no option --yes: casty-journal list DIR", "list", "x", "--yes");
+                "y",
+                "--dryrun");
     }
 
     @Test
-    void flagsMayAppearAnywhereAndMoreThanOnce() {
+    void flagsMayAppearAmongTheOperandsAndMoreThanOnce() {
         Shop.fill(directory);
         var expected = Run.of(directory, "show", directory.toString(), "/till", "--full");
 
-        assertThat(Run.of(directory, "--full", "show", directory.toString(), "--full", "/till"))
+        assertThat(expected.status()).isZero();
+        assertThat(Run.of(directory, "show", "--full", directory.toString(), "--full", "/till"))
                 .isEqualTo(expected);
     }
 
     @Test
-    void anOperandMayStartWithADashOrAnAtSign() throws IOException {
+    void anOperandMayStartWithADashOrAnAtSignOrBeTheNameOfACommand() throws IOException {
         var file = Files.writeString(directory.resolve("arguments"), "one two");
-        for (var name : new String[] {"-x", "-1", "@" + file}) {
+        for (var name : new String[] {"-1", "@" + file, "show"}) {
             assertThat(Run.of(directory, "list", name).err()).contains(" does not exist. ");
         }
+        assertThat(Run.of(directory, "list", "--", "-x").err()).contains("-x does not exist. ");
     }
 
     @Test
     void aFlagTakesNoValue() {
         assertRefused(
-                "delete has no option --yes=false: casty-journal delete DIR... PATH --yes [--purge] [--all-nodes]",
+                "option '--yes' should be specified without 'false' parameter; see `casty-journal delete --help`",
                 "delete",
                 "x",
                 "/y",
                 "--yes=false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgresql://ada:secret@db.invalid/shop",
+                "lits postgresql://ada:secret@db.invalid/shop",
+                "list x postgresql://db.invalid/shop?user=ada&password=secret",
+                "list x --password secret",
+                "delete x /y --yes=postgresql://ada:secret@db.invalid/shop",
+                "live nodes x https://ada:secret@shop.invalid"
+            })
+    void aUsageErrorDoesNotRepeatAPassword(String line) {
+        var run = Run.of(directory, line.split(" ", -1));
+
+        assertThat(run.status()).isEqualTo(2);
+        assertThat(run.out() + run.err()).contains("may contain a password").doesNotContain("secret");
+    }
+
+    @Test
+    void aTableCommandNeedsADatabase() {
+        assertRefused(
+                "URL must be the URL of a database, such as postgresql://user@host/shop",
+                "rename-cluster",
+                directory.toString(),
+                "a",
+                "b");
     }
 
     @Test
@@ -164,7 +192,9 @@ class MisuseTest {
     @Test
     void helpAndVersionArePrinted() {
         Run.of(directory, "help").expect("help");
-        assertThat(Run.of(directory, "show", "--help")).isEqualTo(Run.of(directory, "help"));
+        Run.of(directory, "help", "delete").expect("help-delete");
+        assertThat(Run.of(directory, "--help")).isEqualTo(Run.of(directory, "help"));
+        assertThat(Run.of(directory, "delete", "--help")).isEqualTo(Run.of(directory, "help", "delete"));
         assertThat(Run.of(directory, "--version").out()).matches("casty-journal \\d.*\n");
     }
 

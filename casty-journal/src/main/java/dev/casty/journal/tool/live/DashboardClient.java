@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Calls a dashboard's JSON API. It follows no redirects, so credentials go only to the given address. */
 final class DashboardClient implements AutoCloseable {
@@ -67,7 +69,7 @@ final class DashboardClient implements AutoCloseable {
         return headers;
     }
 
-    JsonValue get(String view, Map<String, String> parameters) {
+    JsonNode get(String view, Map<String, String> parameters) {
         var query = parameters.entrySet().stream()
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
@@ -75,23 +77,22 @@ final class DashboardClient implements AutoCloseable {
     }
 
     /** Starts a repair, and returns its job. */
-    JsonValue repair(String action, Map<String, String> target) {
-        var body = new StringBuilder("{\"confirm\":true,\"action\":" + Text.quoted(action));
-        target.forEach((name, value) ->
-                body.append(',').append(Text.quoted(name)).append(':').append(Text.quoted(value)));
+    JsonNode repair(String action, Map<String, String> target) {
+        var body = Json.MAPPER.createObjectNode().put("confirm", true).put("action", action);
+        target.forEach(body::put);
         var request = HttpRequest.newBuilder(address.resolve("api/repair"))
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(body + "}"));
+                .POST(BodyPublishers.ofString(body.toString()));
         return send(request, ". The repair may have started; check with `casty-journal live repairs`");
     }
 
-    private JsonValue send(HttpRequest.Builder request, String ifOutcomeUnknown) {
+    private JsonNode send(HttpRequest.Builder request, String ifOutcomeUnknown) {
         credentials.forEach(request::header);
         try {
             return read(http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString()));
         } catch (ConnectException e) {
             throw new UsageException("can't connect to " + address + ". Check that the dashboard is running there");
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw new UsageException("the request to " + address + " failed: " + Text.printable(e) + ifOutcomeUnknown);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -99,11 +100,11 @@ final class DashboardClient implements AutoCloseable {
         }
     }
 
-    private JsonValue read(HttpResponse<String> response) throws IOException {
+    private JsonNode read(HttpResponse<String> response) {
         int status = response.statusCode();
         var type = response.headers().firstValue("Content-Type").orElse("");
         if (status / 100 == 2 && type.startsWith("application/json")) {
-            return JsonValue.parse(response.body());
+            return Json.MAPPER.readTree(response.body());
         }
         var reason = type.startsWith("text/plain")
                 ? Text.printable(response.body().strip())

@@ -1,5 +1,10 @@
 package dev.casty.journal.tool.live;
 
+import static dev.casty.journal.tool.live.Json.has;
+import static dev.casty.journal.tool.live.Json.number;
+import static dev.casty.journal.tool.live.Json.text;
+import static dev.casty.journal.tool.live.Json.texts;
+
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
@@ -7,6 +12,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Requests a repair, and prints its progress until it ends. */
 record LiveRepair(DashboardClient client, String action, Map<String, String> target, PrintStream out) {
@@ -37,17 +43,18 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
             throw new UsageException("nothing was changed. To " + action + ", add " + missing);
         }
         var job = client.repair(action, target);
-        while (job.text("state").equals("running")) {
+        while (text(job, "state").equals("running")) {
             out.println(summary(job));
             out.flush();
             job = poll(job);
         }
         out.println(summary(job));
-        job.texts("problems").forEach(each -> out.println("  " + each));
-        if (SCOPES.containsKey(action) && job.number("repaired") + job.number("skipped") + job.number("failed") == 0) {
+        texts(job, "problems").forEach(each -> out.println("  " + each));
+        if (SCOPES.containsKey(action)
+                && number(job, "repaired") + number(job, "skipped") + number(job, "failed") == 0) {
             out.println("  no effect matched; spell paths and classes as `casty-journal live effects` shows them");
         }
-        return job.text("state").equals("completed") || action.equals("stop") ? ExitStatus.OK : ExitStatus.FAILED;
+        return text(job, "state").equals("completed") || action.equals("stop") ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
     private void preview() {
@@ -62,7 +69,7 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
         }
     }
 
-    private JsonValue poll(JsonValue job) {
+    private JsonNode poll(JsonNode job) {
         try {
             Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
@@ -71,18 +78,22 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
         }
         return client.get(
                 "repairs",
-                Map.of("job", job.get("job").raw(), "node", job.get("node").raw()));
+                Map.of(
+                        "job",
+                        job.path("job").asString(""),
+                        "node",
+                        job.path("node").asString("")));
     }
 
-    static String summary(JsonValue job) {
-        var done = switch (job.get("request").text("action")) {
+    static String summary(JsonNode job) {
+        var done = switch (text(job.path("request"), "action")) {
             case "check-migration" -> " would be migrated, ";
             case "backup" -> " backed up, ";
             default -> " repaired, ";
         };
-        return "repair " + job.text("job") + " on " + job.text("node") + " " + job.text("state") + ": "
-                + Text.number(job.number("repaired")) + done
-                + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
-                + " failed" + (job.has("note") ? "; " + job.text("note") : "");
+        return "repair " + text(job, "job") + " on " + text(job, "node") + " " + text(job, "state") + ": "
+                + Text.number(number(job, "repaired")) + done
+                + Text.number(number(job, "skipped")) + " skipped, " + Text.number(number(job, "failed"))
+                + " failed" + (has(job, "note") ? "; " + text(job, "note") : "");
     }
 }

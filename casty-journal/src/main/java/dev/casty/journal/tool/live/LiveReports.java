@@ -1,5 +1,11 @@
 package dev.casty.journal.tool.live;
 
+import static dev.casty.journal.tool.live.Json.has;
+import static dev.casty.journal.tool.live.Json.literal;
+import static dev.casty.journal.tool.live.Json.number;
+import static dev.casty.journal.tool.live.Json.text;
+import static dev.casty.journal.tool.live.Json.texts;
+
 import dev.casty.inspect.Operations;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
@@ -12,26 +18,27 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Prints what a running system reports. Each method returns the command's exit status. */
 record LiveReports(DashboardClient client, PrintStream out) {
     int effects(Map<String, String> filter, int limit) {
         var last = printPages("effects", "effects", filter, limit, this::printEffect);
-        out.println(Text.number(last.number("failing")) + " failing, "
-                + Text.count(last.number("deadLetters"), "dead letter", "dead letters") + ", "
-                + Text.number(last.number("pending")) + " pending");
+        out.println(Text.number(number(last, "failing")) + " failing, "
+                + Text.count(number(last, "deadLetters"), "dead letter", "dead letters") + ", "
+                + Text.number(number(last, "pending")) + " pending");
         return printGaps(last);
     }
 
-    private void printEffect(JsonValue effect) {
-        boolean isScheduled = effect.text("kind").equals("reminder") && effect.number("age") == 0;
+    private void printEffect(JsonNode effect) {
+        boolean isScheduled = text(effect, "kind").equals("reminder") && number(effect, "age") == 0;
         var timing = isScheduled ? "due " + time(effect, "since") : "age " + duration(effect, "age");
-        out.println(effect.text("status") + " " + effect.text("kind") + " " + effect.text("message") + " from "
-                + effect.text("actor") + " to " + effect.text("receiver"));
-        out.println("  id " + effect.text("id") + ", " + (effect.has("since") ? timing : "age unknown") + ", "
-                + Text.count(effect.number("attempts"), "attempt", "attempts"));
-        if (effect.has("lastError")) {
-            out.println("  " + effect.text("lastError"));
+        out.println(text(effect, "status") + " " + text(effect, "kind") + " " + text(effect, "message") + " from "
+                + text(effect, "actor") + " to " + text(effect, "receiver"));
+        out.println("  id " + text(effect, "id") + ", " + (has(effect, "since") ? timing : "age unknown") + ", "
+                + Text.count(number(effect, "attempts"), "attempt", "attempts"));
+        if (has(effect, "lastError")) {
+            out.println("  " + text(effect, "lastError"));
         }
     }
 
@@ -41,25 +48,25 @@ record LiveReports(DashboardClient client, PrintStream out) {
                 "actors",
                 parameters,
                 limit,
-                each -> out.println(each.text("path") + "  " + each.text("type"))));
+                each -> out.println(text(each, "path") + "  " + text(each, "type"))));
     }
 
     /** Prints items until the limit, the end or the first incomplete page, and returns the last page. */
-    private JsonValue printPages(
-            String view, String field, Map<String, String> filter, int limit, Consumer<JsonValue> printer) {
+    private JsonNode printPages(
+            String view, String field, Map<String, String> filter, int limit, Consumer<JsonNode> printer) {
         var parameters = new HashMap<>(filter);
         parameters.put("limit", String.valueOf(Math.min(limit, Operations.MAX_LIMIT)));
         int remaining = limit;
-        JsonValue page;
+        JsonNode page;
         do {
             page = client.get(view, parameters);
-            var items = page.get(field).items();
-            items.stream().limit(remaining).forEach(printer);
+            var items = page.path(field);
+            items.valueStream().limit(remaining).forEach(printer);
             out.flush();
             remaining -= items.size();
-            parameters.put("cursor", page.get("next").raw());
-        } while (remaining > 0 && page.has("next") && page.texts("gaps").isEmpty());
-        if (remaining < 0 || page.has("next")) {
+            parameters.put("cursor", page.path("next").asString(""));
+        } while (remaining > 0 && has(page, "next") && texts(page, "gaps").isEmpty());
+        if (remaining < 0 || has(page, "next")) {
             out.println("only the first " + Text.number(limit - Math.max(0, remaining)) + " are shown");
         } else if (remaining == limit) {
             out.println("no matching " + field);
@@ -67,59 +74,59 @@ record LiveReports(DashboardClient client, PrintStream out) {
         return page;
     }
 
-    private int printGaps(JsonValue page) {
-        page.texts("gaps").forEach(each -> out.println("incomplete: " + each));
-        return page.texts("gaps").isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
+    private int printGaps(JsonNode page) {
+        texts(page, "gaps").forEach(each -> out.println("incomplete: " + each));
+        return texts(page, "gaps").isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
     int state(Map<String, String> parameters) {
         var state = client.get("state", parameters);
-        var place = state.text("inMemory").equals("true") ? "in memory on " + state.text("node") : "passivated";
-        out.println(state.text("path") + "  " + state.text("type") + ", "
-                + (state.text("deleted").equals("true") ? "deleted" : place));
-        state.get("fields").items().forEach(each -> out.println("  " + each.text("name") + " = " + each.get("value")));
-        for (var each : state.get("requests").items()) {
-            out.println("  request " + each.text("message") + ": " + each.text("outcome"));
+        var place = text(state, "inMemory").equals("true") ? "in memory on " + text(state, "node") : "passivated";
+        out.println(text(state, "path") + "  " + text(state, "type") + ", "
+                + (text(state, "deleted").equals("true") ? "deleted" : place));
+        state.path("fields").forEach(each -> out.println("  " + text(each, "name") + " = " + literal(each, "value")));
+        for (var each : state.path("requests")) {
+            out.println("  request " + text(each, "message") + ": " + text(each, "outcome"));
         }
-        for (var each : state.get("events").items()) {
-            out.println("  event " + each.text("type") + " at " + each.text("position"));
+        for (var each : state.path("events")) {
+            out.println("  event " + text(each, "type") + " at " + text(each, "position"));
         }
-        out.println(state.text("note"));
+        out.println(text(state, "note"));
         var history = new TextTable(" entry", "time", "message", "changed");
-        for (var entry : state.get("history").items()) {
-            var fields = entry.get("changed").items().stream().map(each -> each.text("name"));
-            var changed = Stream.concat(fields, entry.texts("parts").stream()).toList();
-            history.add(entry.text("number"), time(entry, "time"), entry.text("message"), String.join(", ", changed));
+        for (var entry : state.path("history")) {
+            var fields = entry.path("changed").valueStream().map(each -> text(each, "name"));
+            var changed = Stream.concat(fields, texts(entry, "parts").stream()).toList();
+            history.add(text(entry, "number"), time(entry, "time"), text(entry, "message"), String.join(", ", changed));
         }
         history.print(out);
         return ExitStatus.OK;
     }
 
     int nodes() {
-        var nodes = client.get("nodes", Map.of()).get("nodes").items();
+        var nodes = client.get("nodes", Map.of()).path("nodes");
         var table = new TextTable("node", "version", " uptime", " lease", "journal");
         nodes.forEach(each -> table.add(
-                each.text("node"),
-                each.text("version"),
+                text(each, "node"),
+                text(each, "version"),
                 duration(each, "uptime"),
                 duration(each, "lease"),
-                each.text("journal")));
+                text(each, "journal")));
         table.print(out);
-        nodes.forEach(node -> node.texts("problems").forEach(each -> out.println(node.text("node") + ": " + each)));
-        return nodes.stream().allMatch(each -> each.text("answered").equals("true"))
+        nodes.forEach(node -> texts(node, "problems").forEach(each -> out.println(text(node, "node") + ": " + each)));
+        return nodes.valueStream().allMatch(each -> text(each, "answered").equals("true"))
                 ? ExitStatus.OK
                 : ExitStatus.FAILED;
     }
 
     int projections() {
-        var projections = client.get("data", Map.of()).get("projections").items();
+        var projections = client.get("data", Map.of()).path("projections");
         var table = new TextTable("projection", " behind", " lag", " built", "error");
         projections.forEach(each -> table.add(
-                each.text("name"),
-                Text.number(each.number("behind")),
+                text(each, "name"),
+                Text.number(number(each, "behind")),
                 duration(each, "lag"),
-                each.number("percent") + "%",
-                each.text("error")));
+                number(each, "percent") + "%",
+                text(each, "error")));
         table.print(out);
         return ExitStatus.OK;
     }
@@ -127,48 +134,47 @@ record LiveReports(DashboardClient client, PrintStream out) {
     int sagas() {
         var overview = client.get("sagas", Map.of());
         var table = new TextTable("class", "phase", "step", " sagas", "since", "oldest");
-        overview.get("groups")
-                .items()
+        overview.path("groups")
                 .forEach(each -> table.add(
-                        each.text("type"),
-                        each.text("phase"),
-                        each.text("step"),
-                        Text.number(each.number("count")),
+                        text(each, "type"),
+                        text(each, "phase"),
+                        text(each, "step"),
+                        Text.number(number(each, "count")),
                         time(each, "since"),
-                        each.texts("oldest").getFirst()));
+                        texts(each, "oldest").getFirst()));
         table.print(out);
-        overview.get("waiting").items().forEach(this::printWaiting);
-        if (overview.number("waitingCount") > 0) {
-            out.println(Text.count(overview.number("waitingCount"), "saga waits", "sagas wait") + " for an operator");
+        overview.path("waiting").forEach(this::printWaiting);
+        if (number(overview, "waitingCount") > 0) {
+            out.println(Text.count(number(overview, "waitingCount"), "saga waits", "sagas wait") + " for an operator");
         }
         return printGaps(overview);
     }
 
-    private void printWaiting(JsonValue saga) {
-        out.println(saga.text("path") + " waits at " + saga.text("step") + " (" + saga.text("phase") + ", since "
+    private void printWaiting(JsonNode saga) {
+        out.println(text(saga, "path") + " waits at " + text(saga, "step") + " (" + text(saga, "phase") + ", since "
                 + time(saga, "since") + ")");
-        out.println("  " + saga.text("reason"));
+        out.println("  " + text(saga, "reason"));
     }
 
     int repairs() {
-        var jobs = client.get("repairs", Map.of()).get("repairs").items();
+        var jobs = client.get("repairs", Map.of()).path("repairs");
         for (var job : jobs) {
             out.println(LiveRepair.summary(job));
-            out.println("  " + time(job, "time") + " by " + job.text("operator") + ": " + job.get("request"));
+            out.println("  " + time(job, "time") + " by " + text(job, "operator") + ": " + literal(job, "request"));
         }
         out.println(Text.count(jobs.size(), "recent repair", "recent repairs"));
         return ExitStatus.OK;
     }
 
-    private static String time(JsonValue value, String field) {
-        return value.has(field)
-                ? Instant.ofEpochSecond(value.number(field) / 1_000).toString()
+    private static String time(JsonNode value, String field) {
+        return has(value, field)
+                ? Instant.ofEpochSecond(number(value, field) / 1_000).toString()
                 : "-";
     }
 
     /** Formats milliseconds as in {@code 1h5m3s}. It rounds up, so that only an expired lease shows as zero. */
-    private static String duration(JsonValue value, String field) {
-        var rounded = Duration.ofSeconds(Math.ceilDiv(value.number(field), 1_000));
-        return value.has(field) ? rounded.toString().substring("PT".length()).toLowerCase(Locale.ROOT) : "-";
+    private static String duration(JsonNode value, String field) {
+        var rounded = Duration.ofSeconds(Math.ceilDiv(number(value, field), 1_000));
+        return has(value, field) ? rounded.toString().substring("PT".length()).toLowerCase(Locale.ROOT) : "-";
     }
 }

@@ -1,11 +1,14 @@
 package dev.casty.journal.tool.live;
 
+import static dev.casty.journal.tool.syntax.Specs.command;
+import static dev.casty.journal.tool.syntax.Specs.flag;
+import static dev.casty.journal.tool.syntax.Specs.operand;
+
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The operands, options and help texts of the {@code live} commands. */
-final class LiveSyntax {
+public final class LiveSyntax {
     static final int DEFAULT_LIMIT = 50;
 
     private static final String PATH = "The actor's path, as `search` shows it.";
@@ -14,8 +17,8 @@ final class LiveSyntax {
 
     private LiveSyntax() {}
 
-    static CommandSpec spec() {
-        var live = described("casty-journal live", "Inspects and repairs a running system through its dashboard.");
+    public static CommandSpec spec() {
+        var live = command("live", "Inspects, repairs and backs up a running system through its dashboard.");
         live.usageMessage()
                 .footer(
                         "",
@@ -53,7 +56,7 @@ final class LiveSyntax {
         onActor(add(
                 live,
                 "abort-saga",
-                "Gives up a saga's current step and undoes the saga, unless it is past its point of no" + " return."));
+                "Gives up a saga's current step and undoes the saga, unless it is past its point of no return."));
         decision(add(live, "retry-step", "Runs a saga's step or undo method again."));
         decision(add(live, "skip-step", "Continues a stuck saga. You complete its step or undo method by hand."));
         decision(add(live, "undo-saga", "Undoes a stuck saga. You reverse the steps without an undo method by hand."));
@@ -63,34 +66,10 @@ final class LiveSyntax {
         return live;
     }
 
-    private static CommandSpec described(String name, String description) {
-        var spec = CommandSpec.create().name(name);
-        spec.usageMessage()
-                .description(description)
-                .width(120)
-                .sortOptions(false)
-                .abbreviateSynopsis(true);
-        return spec.addOption(OptionSpec.builder("--help")
-                .usageHelp(true)
-                .description("Shows this help.")
-                .build());
-    }
-
     private static CommandSpec add(CommandSpec parent, String name, String description) {
-        var spec = operand(described(name, description), "URL", "The dashboard's address.");
+        var spec = operand(command(name, description), "URL", "The dashboard's address.");
         parent.addSubcommand(name, spec.addOption(flag("--insecure", "Allows credentials over plain HTTP.")));
         return spec;
-    }
-
-    private static CommandSpec operand(CommandSpec spec, String label, String description) {
-        return spec.addPositional(PositionalParamSpec.builder()
-                .index(String.valueOf(spec.positionalParameters().size()))
-                .arity("1")
-                .required(true)
-                .type(String.class)
-                .paramLabel(label)
-                .description(description)
-                .build());
     }
 
     private static CommandSpec filtered(CommandSpec spec) {
@@ -131,9 +110,5 @@ final class LiveSyntax {
                 .paramLabel(label)
                 .description(description)
                 .build();
-    }
-
-    private static OptionSpec flag(String name, String description) {
-        return OptionSpec.builder(name).description(description).build();
     }
 }

@@ -22,9 +22,11 @@ import dev.casty.dashboard.Dashboard;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.syntax.Arguments;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.StepRefusedException;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -135,9 +137,10 @@ class LiveCommandTest {
         var out = new ByteArrayOutputStream();
         var args = List.of(line.replace("URL", dashboard.address().toString()).split(" ", -1));
         try {
-            int status = new LiveCommand(args, environment).run(new PrintStream(out, true, UTF_8));
+            int status = Arguments.parse(LiveSyntax.spec(), args, parsed -> new LiveCommand(parsed, environment))
+                    .run(new PrintStream(out, true, UTF_8));
             return out.toString(UTF_8) + "exit status " + status;
-        } catch (UsageException e) {
+        } catch (UsageException | IOException e) {
             return out.toString(UTF_8) + "error: " + e.getMessage();
         }
     }
@@ -176,7 +179,7 @@ class LiveCommandTest {
     void aRepairIsOnlyPreviewedUntilItIsConfirmed() {
         var drop = "drop URL --status dead-letter --actor /\"zoë\"&co";
         assertThat(run(drop)).contains("unknown address nowhere", "error: nothing was changed");
-        assertThat(run(drop + " --yes=false")).contains("error: nothing was changed");
+        assertThat(run(drop + " --yes=false")).contains("error: option '--yes' should be specified without");
 
         assertThat(run(drop + " --yes")).contains("completed: 1 repaired", "exit status 0");
 
@@ -202,7 +205,7 @@ class LiveCommandTest {
         var drop = "drop URL --status dead-letter --yes";
         assertThat(run(drop, Map.of())).contains("HTTP 403", "CASTY_TOKEN");
         assertThat(run(drop + " --actor ")).contains("error: actor must not be empty");
-        assertThat(run(drop + " --actr /bob")).contains("error: Unknown option", "`casty-journal live drop --help`");
+        assertThat(run(drop + " --actr /bob")).contains("error: Unknown option", "`live drop --help`");
         assertThat(run("restart URL /nobody --yes")).contains("incomplete", "exit status 2");
 
         assertThat(run("effects URL")).contains("2 dead letters");

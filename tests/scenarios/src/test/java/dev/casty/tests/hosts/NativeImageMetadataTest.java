@@ -3,8 +3,6 @@ package dev.casty.tests.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the jars' native-image metadata with their contents. It builds no image. */
 class NativeImageMetadataTest {
@@ -67,13 +66,10 @@ class NativeImageMetadataTest {
         var files =
                 Modules.files(module).filter(each -> each.matches("META-INF/native-image/.*/resource-config\\.json"));
         for (var file : files.toList()) {
-            try (var json = new JsonFactory().createParser(module.resolve(file).toFile())) {
-                while (json.nextToken() != null) {
-                    if (json.hasToken(JsonToken.VALUE_STRING) && "pattern".equals(json.currentName())) {
-                        patterns.add(Pattern.compile(json.getText()));
-                    }
-                }
-            }
+            JsonMapper.shared()
+                    .readTree(module.resolve(file))
+                    .findValuesAsString("pattern")
+                    .forEach(each -> patterns.add(Pattern.compile(each)));
         }
         return name -> patterns.stream().anyMatch(each -> each.matcher(name).matches());
     }

@@ -1,6 +1,5 @@
 package dev.casty.journal.tool;
 
-import dev.casty.journal.tool.Syntax.Parsed;
 import dev.casty.journal.tool.command.Command;
 import dev.casty.journal.tool.command.CopyCommand;
 import dev.casty.journal.tool.command.DeadLetterCommand;
@@ -21,7 +20,6 @@ import dev.casty.journal.tool.command.VerifyBackupCommand;
 import dev.casty.journal.tool.command.VerifyDatabaseCommand;
 import dev.casty.journal.tool.command.VerifyDirectoryCommand;
 import dev.casty.journal.tool.console.Progress;
-import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.live.LiveCommand;
@@ -33,90 +31,63 @@ import dev.casty.runtime.storage.backup.StoredBackup;
 import dev.casty.runtime.storage.journal.StateForm;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
-/** Defines the tool's commands, and parses the command line into a {@link Command}. Flags may appear anywhere. */
-final class CommandParser {
+/** Creates the {@link Command} for a command line that matches {@link JournalSyntax}. */
+record CommandFactory(List<StateForm> forms, Progress progress) {
     private static final String YES = "--yes";
     private static final Pattern URL_WITH_PASSWORD =
             Pattern.compile("(?i)[a-z][\\w+:-]+:(/+[^/]*:.*@|.*[?&]password=).*");
-    private static final String COPY_HINT = "FROM is a journal, or there are those of all nodes of a cluster; TO has no"
-            + " actor yet. Each is a directory, or the URL of a database";
-    private static final String RESTORE_HINT =
-            "BACKUP is the directory that a backup has created, and there is an empty DIR for each journal in it";
-    private static final String RESCUE_HINT = "FOUNDERS are all founders of the cluster, as in node-1:7100,node-2:7100,"
-            + " and the DIRs are the journals that are left";
-    private static final Syntax RENAME_CLUSTER = new Syntax(
-            "rename-cluster URL FROM TO",
-            "URL is the database that the nodes share, FROM is the cluster id that its tables record, and TO is the new"
-                    + " id");
-    private static final Syntax UPGRADE_TABLES = new Syntax(
-            "upgrade-tables URL --yes [--version-4]", "URL is the database, with a user who owns the tables");
 
-    private final List<StateForm> forms;
-    private final Progress progress;
-    private final Map<String, Function<List<String>, Command>> commands = new LinkedHashMap<>();
-
-    CommandParser(List<StateForm> forms, Progress progress) {
-        this.forms = forms;
-        this.progress = progress;
-        add("list DIR", in -> new ListCommand(location(in)));
-        add(
-                "show DIR PATH [--entries] [--full]",
-                in -> new ShowCommand(location(in), in.get(1), in.has("--entries"), in.has("--full")));
-        add("verify DIR", in -> check(location(in), false));
-        add("explain DIR", in -> check(location(in), true));
-        add(new Syntax("copy FROM... TO [--dry-run] [--yes] [--cluster] [--alone]", COPY_HINT), this::copy);
-        add("export DIR PATH FILE", in -> new ExportCommand(location(in), in.get(1), file(in.get(2))));
-        add("import DIR FILE [--yes]", in -> new ImportCommand(location(in), file(in.get(1)), in.has(YES)));
-        add(
-                "delete DIR... PATH --yes [--purge] [--all-nodes]",
-                in -> new DeleteCommand(target(in, 1), in.operands().getLast(), in.has(YES), in.has("--purge")));
-        add("dead-letters DIR", in -> new ListDeadLettersCommand(location(in)));
-        add("resend DIR... PATH ID [--all-nodes]", in -> deadLetter(in, Action.RESEND));
-        add("drop DIR... PATH ID --yes [--all-nodes]", in -> deadLetter(in, Action.DROP));
-        add(new Syntax("restore BACKUP DIR...", RESTORE_HINT), this::restore);
-        add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
-        add(RENAME_CLUSTER, in -> new RenameClusterCommand(database(in, RENAME_CLUSTER), in.get(1), in.get(2)));
-        add(UPGRADE_TABLES, this::upgradeTables);
-        commands.put("help", args -> Help::usage);
-    }
-
-    private void add(String synopsis, Function<Parsed, Command> factory) {
-        add(new Syntax(synopsis, ""), factory);
-    }
-
-    private void add(Syntax syntax, Function<Parsed, Command> factory) {
-        commands.put(syntax.name(), args -> factory.apply(syntax.parse(args)));
-    }
-
-    Command parse(List<String> args) {
-        if (!args.isEmpty() && args.getFirst().equals("live")) {
-            return new LiveCommand(args.subList(1, args.size()), System.getenv());
-        } else if (args.contains("--version")) {
-            return Help::version;
-        } else if (args.contains("--help")) {
-            return Help::usage;
+    /** The operands of a command in their order, and its flags. */
+    private record Parsed(List<String> operands, Set<String> flags) {
+        Parsed(ParseResult result) {
+            this(
+                    result.matchedPositionalsSet().stream()
+                            .flatMap(each -> each.originalStringValues().stream())
+                            .toList(),
+                    result.matchedOptions().stream()
+                            .map(OptionSpec::longestName)
+                            .collect(Collectors.toSet()));
         }
-        var names = String.join(", ", commands.keySet());
-        var name = args.stream()
-                .filter(each -> !Syntax.isFlag(each))
-                .findFirst()
-                .orElseThrow(() ->
-                        new UsageException("which command? One of " + names + "; `casty-journal help` explains them"));
-        var parser = commands.get(name);
-        if (parser == null) {
-            throw new UsageException("there is no command '" + Text.printable(name) + "'"
-                    + Suggestions.hint(name, commands.keySet()) + "; there are " + names);
+
+        String get(int index) {
+            return operands.get(index);
         }
-        var rest = new ArrayList<>(args);
-        rest.remove(name);
-        return parser.apply(rest);
+
+        boolean has(String flag) {
+            return flags.contains(flag);
+        }
+    }
+
+    Command create(ParseResult result) {
+        if (result.commandSpec().parent().name().equals("live")) {
+            return new LiveCommand(result, System.getenv());
+        }
+        var in = new Parsed(result);
+        return switch (result.commandSpec().name()) {
+            case "list" -> new ListCommand(location(in));
+            case "show" -> new ShowCommand(location(in), in.get(1), in.has("--entries"), in.has("--full"));
+            case "verify" -> check(location(in), false);
+            case "explain" -> check(location(in), true);
+            case "dead-letters" -> new ListDeadLettersCommand(location(in));
+            case "export" -> new ExportCommand(location(in), in.get(1), file(in.get(2)));
+            case "import" -> new ImportCommand(location(in), file(in.get(1)), in.has(YES));
+            case "delete" -> new DeleteCommand(target(in, 1), in.operands().getLast(), in.has(YES), in.has("--purge"));
+            case "resend" -> deadLetter(in, Action.RESEND);
+            case "drop" -> deadLetter(in, Action.DROP);
+            case "copy" -> copy(in);
+            case "restore" -> restore(in);
+            case "rescue" -> rescue(in);
+            case "rename-cluster" -> new RenameClusterCommand(database(in), in.get(1), in.get(2));
+            case "upgrade-tables" -> new UpgradeTablesCommand(database(in), in.has("--version-4") ? 4 : 3, in.has(YES));
+            case String name -> throw new IllegalStateException("the command " + name + " has no implementation");
+        };
     }
 
     private static Command check(JournalLocation location, boolean explains) {
@@ -145,7 +116,7 @@ final class CommandParser {
     }
 
     private Command restore(Parsed in) {
-        var targets = in.operands().stream().skip(1).map(CommandParser::file).toList();
+        var targets = in.operands().stream().skip(1).map(CommandFactory::file).toList();
         return new RestoreCommand(file(in.get(0)), targets, forms);
     }
 
@@ -157,15 +128,11 @@ final class CommandParser {
         return new RescueCommand(List.of(in.get(0).split(",", -1)), directories, forms, in.has(YES));
     }
 
-    private Command upgradeTables(Parsed in) {
-        return new UpgradeTablesCommand(database(in, UPGRADE_TABLES), in.has("--version-4") ? 4 : 3, in.has(YES));
-    }
-
-    private DatabaseLocation database(Parsed in, Syntax syntax) {
+    private DatabaseLocation database(Parsed in) {
         if (location(in) instanceof DatabaseLocation database) {
             return database;
         }
-        throw syntax.usageWithHint();
+        throw new UsageException("URL must be the URL of a database, such as postgresql://user@host/shop");
     }
 
     private static Path file(String name) {
