@@ -27,7 +27,6 @@ import dev.casty.runtime.actor.durability.Durability;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.SystemConfig;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.DeferredEffects;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Rollback;
@@ -38,7 +37,6 @@ import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.system.HostedLocalSystem;
-import dev.casty.spi.ActorType;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -421,15 +419,6 @@ class ArchitectureTest {
         assertThat(CLASSES.get(Turn.class).getMethods())
                 .filteredOn(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
                 .hasSizeLessThanOrEqualTo(25);
-    }
-
-    @Test
-    void onlyThePolicyNamesAVersionOfTheDefaults() {
-        assertThat(callersOf(ActorType.class, "defaults")).containsOnly("ActorType", "Policy");
-        assertThat(CLASSES.get(Policy.class).getFields().stream()
-                        .flatMap(field -> field.getAccessesToSelf().stream())
-                        .map(access -> simpleName(access.getOriginOwner())))
-                .containsOnly("Policy");
     }
 
     /** Reads the sources too, because bytecode doesn't show the types of a pattern switch as a dependency. */

@@ -32,7 +32,6 @@ import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.cell.spawn.Reactivation;
@@ -350,23 +349,20 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
         boolean isOfStep = hasDurableState() && durable().output().isRequestOfStep(request, ask);
         var id = request.id();
         if (!isOfStep && id != null) {
-            long ageMillis = storesRequests()
+            long ageMillis = hasDurableState()
                     ? durable().output().storeRequest(request)
                     : environment().ageOfRequest(this, request.path(), id, request.outcome());
-            request.setAge(ReadOnlyRule.enforcedAge(this, request.receiver(), ageMillis));
+            ReadOnlyRule.reportIfForgotten(this, request.receiver(), ageMillis);
+            request.setAge(ageMillis);
         }
     }
 
     @Override
     public long beforeTransaction(String id, Supplier<RequestOutcome> outcome) {
         input().madeRequest(outcome);
-        return storesRequests()
+        return hasDurableState()
                 ? durable().output().storeTransaction(id, outcome)
                 : environment().ageOfRequest(this, null, id, outcome);
-    }
-
-    private boolean storesRequests() {
-        return hasDurableState() && Policy.of(type()).storesOnceAsks();
     }
 
     // ---- instance and behaviors

@@ -24,7 +24,6 @@ import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.timer.Timers;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.GeneratedContext;
@@ -268,8 +267,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             continuation.runner = durable.input().callbackRunner();
             // No rollback takes back an ask that a blocking one has sent, but a retry would register its callbacks
             // again.
-            if (Policy.of(cell.type()).cancelsCallbacksOfRetries()
-                    && cell.input().way().isRetried()) {
+            if (cell.type().durable() && cell.input().way().isRetried()) {
                 cell.onRollback(ActionTarget.OTHER, continuation::cancel);
             } else if (!FutureAsk.isSourceOf(stage)
                     || FutureAsk.isHeldFor(stage)

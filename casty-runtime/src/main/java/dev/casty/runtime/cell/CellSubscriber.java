@@ -7,7 +7,6 @@ import dev.casty.runtime.actor.subscription.EventAttempts;
 import dev.casty.runtime.actor.subscription.StuckEvents;
 import dev.casty.runtime.actor.subscription.Subscriber;
 import dev.casty.runtime.actor.timer.Timer;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.stream.EventPosition;
@@ -20,9 +19,7 @@ record CellSubscriber(Cell cell) implements Subscriber {
     Timer subscribe(GeneratedRef emitter, EventPosition after, List<Class<?>> ignored) {
         var subscription = new ActorSubscription(this, emitter.path(), after, ignored);
         var cursor = cell.environment().eventCursor(emitter, after, subscription::wake);
-        if (Policy.enforcesReadOnlyRule(cell.type())) {
-            OriginMark.enable();
-        }
+        OriginMark.enable();
         UnfinishedWork.started(cell, LossLog.Source.SUBSCRIPTION, emitter);
         var anchor = cell.cold().ensureTimers().anchor(cell, new Timer.Anchor(emitter, subscription::close));
         subscription.start(cursor, anchor);

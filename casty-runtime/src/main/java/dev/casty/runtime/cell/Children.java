@@ -90,14 +90,13 @@ final class Children {
     }
 
     /**
-     * Adds a child, which starts once its predecessor with the same name has stopped. A turn that undoes every action launches it
+     * Adds a child, which starts once its predecessor with the same name has stopped. A turn that may be undone launches it
      * together with its messages, so that after a rollback it stops without ever having an instance.
      */
     void start(Cell child, @Nullable Cell predecessor) {
         add(child);
         parent.onRollback(ActionTarget.HANDLE, child::requestStop);
-        boolean awaitsCommit =
-                parent.isReversible() && parent.durable().output().undoesEveryAction();
+        boolean awaitsCommit = parent.isReversible();
         if (!awaitsCommit || !parent.input().way().isRetried()) {
             markStart(child);
         }

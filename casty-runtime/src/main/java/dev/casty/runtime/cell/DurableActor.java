@@ -16,14 +16,12 @@ import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.durability.DurableOutput;
 import dev.casty.runtime.actor.durability.Hook;
 import dev.casty.runtime.actor.event.EventBus;
-import dev.casty.runtime.actor.event.ImplicitDefaultsLog;
 import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.work.Work;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.EmptyStateType;
@@ -39,7 +37,6 @@ import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.OutdatedInstanceException;
 import dev.casty.spi.Restored;
-import dev.casty.spi.SagaActor;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -80,7 +77,6 @@ public final class DurableActor
         var name = cell.nameIfAny();
         StateType<Object> state = null;
         if (cell.plan().durable()) {
-            ImplicitDefaultsLog.check(cell.type());
             state = cell.type().state();
         } else if (name != null
                 && cell.parent() == null
@@ -639,12 +635,8 @@ public final class DurableActor
     }
 
     @Override
-    public boolean rollsBackInPlace(Object recovered) {
-        return cell.isDurable()
-                && (recovered instanceof SagaActor<?>
-                        || Policy.of(cell.type()).rollsBackEveryRefusal()
-                        || Supervisor.hasFailingEffects(cell)
-                        || !cell.type().standsFor().codecs().refusals().isEmpty());
+    public boolean rollsBackInPlace() {
+        return cell.isDurable();
     }
 
     @Override

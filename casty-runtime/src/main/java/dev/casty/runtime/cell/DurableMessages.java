@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.LoadShedder;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
@@ -17,7 +18,6 @@ import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.ActorInstance;
@@ -143,7 +143,7 @@ interface DurableMessages extends DurableInput, DurableOutput {
     default @Nullable Throwable handle(@Nullable Ask ask) {
         var cell = cell();
         // An ask with an origin belongs to a retried handler, which would lose an attempt.
-        boolean mayBeShed = !cell.cold().wasStashed && Policy.of(cell.type()).shedsLoad();
+        boolean mayBeShed = !cell.cold().wasStashed && LoadShedder.mayReject(cell.type());
         if (ask != null
                 && mayBeShed
                 && ask.origin() == null
@@ -343,11 +343,6 @@ interface DurableMessages extends DurableInput, DurableOutput {
     @Override
     default boolean isReversible() {
         return turn().isReversible();
-    }
-
-    @Override
-    default boolean undoesEveryAction() {
-        return turn().undoesEveryAction();
     }
 
     @Override

@@ -25,7 +25,6 @@ import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.LimitSettings;
@@ -238,9 +237,7 @@ final class HandlerInvoker {
         var cold = cell.cold();
         if (cold.transientReceiver == null) {
             cold.transientReceiver = new TransientReceiver();
-            if (Policy.enforcesReadOnlyRule(cell.type())) {
-                OriginMark.enable();
-            }
+            OriginMark.enable();
         }
         if (cold.transientReceiver.accepts(delivered)) {
             process(cell, delivered.message(), delivered, delivered.observed());

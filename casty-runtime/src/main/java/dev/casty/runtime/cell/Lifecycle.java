@@ -9,7 +9,6 @@ import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -307,7 +306,7 @@ final class Lifecycle {
         if (cold.transientReceiver != null) {
             cold.transientReceiver.instanceEnded();
         }
-        if (cold.timers != null && Policy.of(cell.type()).keepsDueTimes()) {
+        if (cold.timers != null && cell.type().durable()) {
             cold.timers.interruptAll();
         } else if (cold.timers != null) {
             cold.timers.cancelAll();

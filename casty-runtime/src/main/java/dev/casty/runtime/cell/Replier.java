@@ -11,7 +11,6 @@ import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.dispatch.Completions;
@@ -68,9 +67,7 @@ final class Replier {
 
     /** Marks the running handler for a rollback and a refusal. Returns false if that does not apply to it. */
     private static boolean refusesAtEnd(Cell cell, Throwable cause) {
-        boolean refuses = Policy.of(cell.type()).rollsBackEveryRefusal()
-                && cell.hasDurableState()
-                && !cell.isMarked(Marks.ANSWERED | Marks.IN_HOOK);
+        boolean refuses = cell.hasDurableState() && !cell.isMarked(Marks.ANSWERED | Marks.IN_HOOK);
         if (refuses) {
             cell.actions().refuseAtEnd(DeclaredRefusal.unwrap(cause));
             cell.mark(Marks.ANSWERED);
@@ -183,12 +180,12 @@ final class Replier {
     }
 
     /**
-     * Ends a handler whose stage has already failed, or returns false if it is committed nonetheless. A later failure can
+     * Ends a handler whose stage has already failed, or returns false if there is nothing to roll back. A later failure can
      * only be reported: the handler's change is committed by then, and a retry would apply it twice.
      */
     private static boolean rollsBack(Cell cell, Throwable failure, boolean isStored) {
         var cause = Completions.unwrap(failure);
-        if (Policy.of(cell.type()).rollsBackFailedStages() && cell.hasDurableState()) {
+        if (cell.hasDurableState()) {
             if (!isRefusal(cell, cause) || !refusesAtEnd(cell, cause)) {
                 cell.actions().failAtEnd(cause);
             }
@@ -199,8 +196,7 @@ final class Replier {
                     ? thrown
                     : new CompletionException(cause);
         }
-        // A chain of stages may have compensated the handler's change on another thread.
-        return !(failure instanceof CompletionException) && isRefusal(cell, failure) && refusesAtEnd(cell, failure);
+        return false;
     }
 
     /** A failed stage fails the ask rather than the actor. Without an ask, it is reported as an event. */

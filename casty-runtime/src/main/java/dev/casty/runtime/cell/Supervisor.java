@@ -17,7 +17,6 @@ import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.supervision.EffectRestarts;
 import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.saga.GetResult;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.Objects;
@@ -335,7 +334,7 @@ final class Supervisor {
             // Not counted, or no restarts would be left when the journal recovers.
             return new Restart(failure, Math.max(delayNanos, BLOCKED_JOURNAL_DELAY_NANOS), 0);
         }
-        if (failure.isOfEffect() && Policy.of(cell.type()).retriesWithoutLimit()) {
+        if (failure.isOfEffect() && cell.type().durable()) {
             // The message has a backoff of its own. It may fail forever, and must not keep the others waiting.
             return new Restart(failure, 0, 0);
         }

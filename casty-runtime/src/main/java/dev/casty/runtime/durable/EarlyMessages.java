@@ -6,7 +6,6 @@ import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +51,10 @@ public record EarlyMessages(Turn turn) {
 
     // ---- as the receiver
 
-    /** Makes the changes of a marked message distinguishable from earlier bookkeeping, and reversible. */
+    /** Makes the changes of a marked message distinguishable from earlier bookkeeping. */
     void prepareIfMarked() {
-        var mark = turn.actor().receivedMark();
-        if (mark != null && turn.persistence().hasChangedParts()) {
+        if (turn.actor().receivedMark() != null && turn.persistence().hasChangedParts()) {
             turn.commitCallbacks();
-        }
-        if (mark != null && mark.isStrict() && turn.actor().isDurable()) {
-            turn.persistence().keepBaselines(turn.host().instance());
         }
     }
 
@@ -90,7 +85,7 @@ public record EarlyMessages(Turn turn) {
         boolean hasReturned = ending instanceof Ending.Returned;
         var failure = input.way().isRetried() ? awaitReads(hasReturned) : hasReturned ? rejectedChange() : null;
         if (input.way().isRetried()
-                && Policy.of(turn.actor().actorType()).storesOnceAsks()
+                && turn.actor().actorType().durable()
                 && OnceAsks.areStored(turn.persistence(), input)) {
             onceAsks().attemptEnded(hasReturned && failure == null && !(ending instanceof Ending.Stashed));
         }

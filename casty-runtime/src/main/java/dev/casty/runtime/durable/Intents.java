@@ -176,9 +176,6 @@ public final class Intents implements TurnActions, DeferredEffect {
 
     /** Drops the selected actions that are deferred, and undoes the others, latest first. */
     void undo(Rollback.Actions selected) {
-        if (selected == Rollback.Actions.NONE) {
-            return;
-        }
         var kept = selected == Rollback.Actions.ALL ? null : ActionTarget.OWN_TIMER;
         undo.reversed().stream()
                 .filter(each -> each.target() != kept)

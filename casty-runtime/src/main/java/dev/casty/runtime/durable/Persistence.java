@@ -128,7 +128,7 @@ public final class Persistence {
         var current = recovery.load();
         deleted = false;
         var behaviors = recovery.restore(current, instance);
-        if (actor.rollsBackInPlace(instance)) {
+        if (actor.rollsBackInPlace()) {
             current.keepBaselines(instance);
         }
         if (!exists()) {
@@ -321,14 +321,6 @@ public final class Persistence {
         deleted = true;
     }
 
-    /** Makes the fields restorable from now on, unless they have changes that no turn has detected. */
-    void keepBaselines(Object instance) {
-        var current = state.tracker();
-        if (current != null && !current.hasBaselines()) {
-            current.tryToKeepBaselines(instance);
-        }
-    }
-
     /** See {@link StateTracker#wrapAssigned}. A saga's message may run any of its steps. */
     void wrapAssigned(@Nullable Object message) {
         var current = state.tracker();
@@ -342,7 +334,7 @@ public final class Persistence {
         return hasChangedParts() || hasChangedFields();
     }
 
-    public boolean hasChangedFields() {
+    private boolean hasChangedFields() {
         var current = state.tracker();
         return current != null && current.hasChangedFields(actor.instance(), actor.behaviors());
     }
@@ -413,10 +405,6 @@ public final class Persistence {
     /** Blocks until the entries that the journal has got have an outcome. */
     public void awaitReceipts(int stagedEntries) {
         appender.awaitAllBut(stagedEntries);
-    }
-
-    public boolean hasAllReceipts() {
-        return appender.hasAllReceipts();
     }
 
     /** Whether the state was deleted without leaving a tombstone. */

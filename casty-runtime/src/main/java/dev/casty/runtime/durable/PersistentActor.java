@@ -38,7 +38,7 @@ public interface PersistentActor {
     boolean isInTransaction();
 
     /** Whether a handler may be rolled back in place, which needs a copy of the fields. */
-    boolean rollsBackInPlace(Object instance);
+    boolean rollsBackInPlace();
 
     /** Whether the actor is keyed, so that it exists only through its state, and has no children that depend on it. */
     boolean existsOnlyByState();

@@ -9,7 +9,6 @@ import static dev.casty.runtime.durable.Rollback.Fact.IRREVERSIBLE;
 import static dev.casty.runtime.durable.Rollback.Fact.NEW_BEHAVIORS;
 import static dev.casty.runtime.durable.Rollback.Fact.OWN_TIMER;
 
-import dev.casty.runtime.actor.turn.Policy;
 import java.util.Collections;
 import java.util.Set;
 
@@ -45,7 +44,6 @@ public record Rollback(Instance instance, Actions undone) {
     }
 
     public enum Actions {
-        NONE,
         ALL_BUT_OWN_TIMER,
         ALL
     }
@@ -68,8 +66,9 @@ public record Rollback(Instance instance, Actions undone) {
         ABANDONED
     }
 
-    static Rollback of(Cause cause, Policy policy, Set<Fact> facts) {
-        var undone = actions(cause, policy, facts);
+    static Rollback of(Cause cause, Set<Fact> facts) {
+        var undone =
+                cause == Cause.REFUSAL && !facts.contains(IN_TRANSACTION) ? Actions.ALL_BUT_OWN_TIMER : Actions.ALL;
         var instance = switch (cause) {
             case REFUSAL -> isStale(undone, facts) ? Instance.REPLACE : Instance.KEEP;
             case RETRY, ABORT ->
@@ -84,26 +83,10 @@ public record Rollback(Instance instance, Actions undone) {
         return new Rollback(instance, undone);
     }
 
-    private static Actions actions(Cause cause, Policy policy, Set<Fact> facts) {
-        if (facts.contains(IN_TRANSACTION)) {
-            return Actions.ALL;
-        }
-        return switch (cause) {
-            case REFUSAL ->
-                policy.undoesEveryAction() || facts.contains(CHANGED) ? Actions.ALL_BUT_OWN_TIMER : Actions.NONE;
-            case RETRY, ABORT -> Actions.ALL;
-            case LATE_ABORT, STALE_CODE, FAILURE -> policy.undoesEveryAction() ? Actions.ALL : Actions.NONE;
-        };
-    }
-
     /** Whether an instance whose fields are restored may still refer to what has been undone. */
     private static boolean isStale(Actions undone, Set<Fact> facts) {
-        boolean losesHandle = switch (undone) {
-            case NONE -> false;
-            case ALL_BUT_OWN_TIMER -> facts.contains(HANDLE);
-            case ALL -> facts.contains(HANDLE) || facts.contains(OWN_TIMER);
-        };
+        boolean losesHandle = facts.contains(HANDLE) || (undone == Actions.ALL && facts.contains(OWN_TIMER));
         return (facts.contains(DERIVED_STATE) && (facts.contains(CHANGED) || losesHandle))
-                || (undone != Actions.NONE && facts.contains(IRREVERSIBLE));
+                || facts.contains(IRREVERSIBLE);
     }
 }

@@ -37,7 +37,6 @@ public final class TransactionTurns {
         if (lookups != null) {
             lookups.numberRecent();
         }
-        persistence.keepBaselines(host.instance());
         turn.beginTransaction();
     }
 
@@ -98,7 +97,7 @@ public final class TransactionTurns {
         } else if (failure.getCause() instanceof TransactionAbortedException aborted) {
             turn.rollBack(Rollback.Cause.LATE_ABORT, aborted);
         } else {
-            turn.abortInstance();
+            turn.abandonInstance();
             host.writeRejected(failure);
         }
     }

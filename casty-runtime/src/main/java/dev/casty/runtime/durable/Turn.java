@@ -13,7 +13,6 @@ import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.turn.Ending;
 import dev.casty.runtime.actor.turn.Input;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.Rollback.Cause;
 import dev.casty.runtime.durable.Rollback.Fact;
 import dev.casty.runtime.durable.TurnPhase.Event;
@@ -38,19 +37,13 @@ import org.jspecify.annotations.Nullable;
  * fields are restored in place, so that the timers, children and callbacks of earlier turns stay valid.
  */
 public final class Turn {
-    /** Whether the instance's fields may be written. */
-    private enum Fields {
-        CURRENT,
-        ROLLED_BACK,
-        /** Rolled back by a transaction. */
-        ABORTED
-    }
-
     private final TurnHost host;
     private final Persistence persistence;
     private TurnPhase phase = TurnPhase.IDLE;
     private @Nullable Intents intents;
-    private Fields fields = Fields.CURRENT;
+
+    /** Whether the instance's fields have been rolled back, and must not be written. */
+    private boolean isAbandoned;
 
     /** The cause of a rollback after which the instance has to be replaced nonetheless. */
     private @Nullable Throwable staleCause;
@@ -88,10 +81,6 @@ public final class Turn {
         return persistence.effects();
     }
 
-    private Policy policy() {
-        return Policy.of(actor().actorType());
-    }
-
     /** Restores the state into an instance. If that has behaviors already, they stay, because callbacks may refer to them. */
     public void recover(Object instance) {
         var committed = persistence.recover(instance);
@@ -101,7 +90,7 @@ public final class Turn {
                         .tryToRestore(kept, committed)) {
             host.restoreBehaviors(committed);
         }
-        fields = Fields.CURRENT;
+        isAbandoned = false;
     }
 
     // ---- the ways in
@@ -131,7 +120,7 @@ public final class Turn {
             var failure = isHeld
                     ? new ActorFailure(cause, actor().current())
                     : new ActorFailure(cause, actor().current(), input.way().isRetried(), input.effectId());
-            host.failed(failure, fields == Fields.CURRENT);
+            host.failed(failure, !isAbandoned);
         }
         if (!isHeld) {
             replaceIfStale();
@@ -214,7 +203,7 @@ public final class Turn {
 
     /** The changes of a hook that sees rolled-back fields are discarded, so a message that pays out a field would create money. */
     private boolean discardsEffects() {
-        return fields == Fields.ABORTED || (fields == Fields.ROLLED_BACK && policy().discardsEffectsOfStaleHooks());
+        return isAbandoned && actor().actorType().durable();
     }
 
     /**
@@ -273,7 +262,7 @@ public final class Turn {
 
     /** Called after the stop hook, whose write is the last one that can include a snapshot. */
     public void afterStopHook(boolean isPassivating) {
-        if (fields == Fields.CURRENT) {
+        if (!isAbandoned) {
             persistence.compact(host.instance(), isPassivating);
         }
     }
@@ -305,12 +294,7 @@ public final class Turn {
 
     /** Whether a handler or hook is running that may be undone. If not, its actions take effect at once. */
     public boolean isReversible() {
-        return phase.isOpen() && (persistence.canRestoreFields() || isInTransaction());
-    }
-
-    /** Whether a failure undoes the running turn's actions too. */
-    public boolean undoesEveryAction() {
-        return isInTransaction() || policy().undoesEveryAction();
+        return phase.isOpen() && persistence.canRestoreFields();
     }
 
     public boolean isDeleting() {
@@ -375,11 +359,11 @@ public final class Turn {
     }
 
     private @Nullable Object ifCurrent(@Nullable Object instance) {
-        return fields == Fields.CURRENT ? instance : null;
+        return isAbandoned ? null : instance;
     }
 
     private Intents writes() {
-        if (intents != null && fields != Fields.CURRENT) {
+        if (intents != null && isAbandoned) {
             intents.erasure = null;
         }
         return collected();
@@ -392,7 +376,7 @@ public final class Turn {
         if (done.deletes) {
             host.requestStop();
         }
-        if (done.hasUndo() && policy().undoesEveryAction()) {
+        if (done.hasUndo()) {
             effects().hold(done);
         }
         advance(Event.FINISH); // first, because a released effect may begin the next turn
@@ -453,11 +437,11 @@ public final class Turn {
         var facts = facts();
         addIf(facts, Fact.CHANGED, hadChanged);
         addIf(facts, Fact.NEW_BEHAVIORS, wereRecreated(behaviors));
-        var rollback = Rollback.of(cause, policy(), facts);
+        var rollback = Rollback.of(cause, facts);
         if (intents != null) {
             intents.discardWrites();
             intents.undo(rollback.undone());
-            intents.stops &= rollback.undone() == Rollback.Actions.NONE;
+            intents.stops = false;
         }
         var input = actor().input();
         // An earlier asker keeps waiting, unless its ReplyTo may have been in a field that isn't restored.
@@ -491,10 +475,10 @@ public final class Turn {
 
     /** Undoes a transaction whose entries have been dropped, by reading the state again. */
     private void reload(Throwable reason) {
-        boolean keepsInstance = Rollback.of(Cause.LATE_ABORT, policy(), facts()).instance() == Rollback.Instance.RELOAD;
+        boolean keepsInstance = Rollback.of(Cause.LATE_ABORT, facts()).instance() == Rollback.Instance.RELOAD;
         collected().resetStack();
         var behaviors = host.behaviors();
-        abortInstance();
+        abandonInstance();
         discard(Cause.FAILURE, reason);
         persistence.settle();
         if (keepsInstance) {
@@ -507,10 +491,9 @@ public final class Turn {
 
     /** Discards everything but the changes of the fields. Outside of a transaction, a requested stop stays. */
     private void discard(Cause cause, Throwable reason) {
-        var rollback = Rollback.of(cause, policy(), facts());
+        var rollback = Rollback.of(cause, facts());
         boolean endsTurn = rollback.instance() == Rollback.Instance.ABANDON;
         if (endsTurn) {
-            fields = isInTransaction() ? Fields.ABORTED : fields;
             abandonInstance();
             staleCause = null;
         }
@@ -542,17 +525,12 @@ public final class Turn {
     }
 
     /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
-    private void abandonInstance() {
-        fields = fields == Fields.CURRENT ? Fields.ROLLED_BACK : fields;
-    }
-
-    /** Like {@link #abandonInstance}, for fields with the changes of a transaction that is not known to be committed. */
-    void abortInstance() {
-        fields = Fields.ABORTED;
+    void abandonInstance() {
+        isAbandoned = true;
     }
 
     boolean isInstanceAbandoned() {
-        return fields != Fields.CURRENT;
+        return isAbandoned;
     }
 
     // ---- transactions

@@ -72,7 +72,7 @@ final class StubActor implements PersistentActor {
     }
 
     @Override
-    public boolean rollsBackInPlace(Object instance) {
+    public boolean rollsBackInPlace() {
         return false;
     }
 

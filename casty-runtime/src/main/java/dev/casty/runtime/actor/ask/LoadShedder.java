@@ -3,7 +3,6 @@ package dev.casty.runtime.actor.ask;
 import dev.casty.AskTimeoutException;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -46,9 +45,9 @@ public final class LoadShedder {
         this.clock = clock;
     }
 
-    /** Whether callers of this class expect that any ask may be rejected because of overload. */
+    /** Whether an ask to this class may be rejected because of overload. */
     public static boolean mayReject(@Nullable ActorType<?, ?> type) {
-        return type != null && Policy.of(type).shedsLoad();
+        return type != null && type.durable();
     }
 
     /** Fails an ask that is about to reach its handler if it is too late, and returns whether it was. */

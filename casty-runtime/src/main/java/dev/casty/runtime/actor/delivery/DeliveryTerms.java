@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  * <p>The exceptions of {@code @Retry(abortOn)} are not part of the terms. Like {@code ctx.refuse}, they are the verdict
  * of the code that handles the attempt.
  *
- * @param defaultAttempts the attempts that the receiver's defaults and supervision allow; 0 if the receiver is not durable
+ * @param defaultAttempts the attempts without {@code @Retry}; 0 if the receiver is not durable. A new delivery to a durable
+ *     receiver has no limit, but a stored one may
  * @param retry the values of the handler's {@code @Retry} annotation
  * @param channel identifies the sender to the receiver; 0 in the sender's own state, or if it is unknown
  */

@@ -14,9 +14,6 @@ public interface DurableOutput extends EffectHolder {
     /** Whether a handler or hook is running that may be undone. If not, its actions take effect at once. */
     boolean isReversible();
 
-    /** Whether a failure undoes the running turn's actions too. */
-    boolean undoesEveryAction();
-
     TurnActions actions();
 
     /** Whether the handler, which must have returned, has changed the state or added a durable effect. */

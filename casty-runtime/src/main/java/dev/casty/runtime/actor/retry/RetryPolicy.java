@@ -5,7 +5,6 @@ import dev.casty.Supervision;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.CallResult;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
 import java.time.Duration;
@@ -49,14 +48,14 @@ public record RetryPolicy(
         return new RetryPolicy(UNLIMITED, nanos(initialBackoff), nanos(maxBackoff), 2, FOREVER, List.of());
     }
 
-    /** Returns the default number of attempts for a durable actor: as many as its supervision allows restarts. */
-    public static int defaultAttempts(Supervision supervision) {
-        return Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS);
+    /** Returns the attempts without {@code @Retry}. A receiver that is not durable needs them only for an undecodable message. */
+    public static int defaultAttempts(Supervision supervision, ActorType<?, ?> receiver) {
+        return receiver.durable() ? UNLIMITED : attemptsUnder(supervision);
     }
 
-    /** Like {@link #defaultAttempts(Supervision)}, unless the receiver's version of the defaults has no limit. */
-    public static int defaultAttempts(Supervision supervision, ActorType<?, ?> receiver) {
-        return Policy.of(receiver).retriesWithoutLimit() ? UNLIMITED : defaultAttempts(supervision);
+    /** Returns as many attempts as the supervision allows restarts. */
+    static int attemptsUnder(Supervision supervision) {
+        return Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS);
     }
 
     /** Returns the policy of a delivery or a reply with these terms. */

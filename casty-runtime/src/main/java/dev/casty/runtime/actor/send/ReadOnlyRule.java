@@ -17,7 +17,6 @@ import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.Receiver;
 import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.dispatch.Runner;
@@ -35,9 +34,6 @@ public final class ReadOnlyRule {
     private static final String UNIQUE_ID = "once(id), with an id that no other request to that receiver has";
     private static final Hazard REPEATED_CHANGE = new Hazard(
             "In that handler, use ctx.deliverTo(...) or ctx.call(...) if its actor is durable, or else " + UNIQUE_ID);
-    private static final Hazard LATE_RETRY = new Hazard(
-            "Check that actor, and use ctx.deliverTo(...) or ctx.call(...). Version 3 of the defaults rejects such a"
-                    + " retry");
     private static final Hazard FORGOTTEN_ATTEMPT =
             new Hazard("Check that actor, and make the handler's actor durable");
     private static final Hazard RELAYED_REQUEST =
@@ -60,8 +56,9 @@ public final class ReadOnlyRule {
             return passOn(system, OriginMark.ofCallback(), receiver, element);
         }
         // The sends of a non-durable actor leave at once, and it has no commit that could wait for them.
-        boolean leavesEarly = !sender.isHolding() && Policy.enforcesReadOnlyRule(sender.actorType());
-        return sender.input().way().isRetried() && !leavesEarly ? element : mark(sender, receiver, element, false);
+        return sender.input().way().isRetried() && sender.isHolding()
+                ? element
+                : mark(sender, receiver, element, false);
     }
 
     /** Like {@link #beforeSend}, for an element that was held until its handler blocked. */
@@ -91,7 +88,6 @@ public final class ReadOnlyRule {
     /** Whether a held message is for its own sender, which can't handle it before the commit anyway. */
     static boolean awaitsCommit(ActorEndpoint receiver) {
         return Runner.currentTask() instanceof SendingActor sender
-                && Policy.enforcesReadOnlyRule(sender.actorType())
                 && sender.input().way().isRetried()
                 && sender.path().equals(receiver.path());
     }
@@ -119,12 +115,11 @@ public final class ReadOnlyRule {
             return passOn(sender.environment(), sender.receivedMark(), receiver, element);
         }
         if (receiver instanceof RetryingRequest request) {
-
             sender.beforeRequest(request, (Ask) element);
         } else if (element instanceof Ask && (!receiver.isDurable() || Services.areProvidedTo(receiver))) {
             sender.input().askedOutside();
         }
-        var origin = new OriginMark(turnOf(sender), isAwaited && Policy.enforcesReadOnlyRule(sender.actorType()), 0);
+        var origin = new OriginMark(turnOf(sender), isAwaited, 0);
         return passOn(sender.environment(), origin, receiver, element);
     }
 
@@ -214,8 +209,8 @@ public final class ReadOnlyRule {
                 : fix;
     }
 
-    /** Returns the age with which to repeat a {@code once} request. Older defaults only report one beyond the retention. */
-    public static long enforcedAge(SendingActor sender, ActorEndpoint receiver, long ageMillis) {
+    /** Reports a {@code once} request without a known age, if a crash may have hidden an attempt whose id has expired since. */
+    public static void reportIfForgotten(SendingActor sender, ActorEndpoint receiver, long ageMillis) {
         var type = receiver.knownType();
         if (ageMillis == 0
                 && type != null
@@ -230,15 +225,6 @@ public final class ReadOnlyRule {
                     .hazards()
                     .report(sender.actorType().actorClass(), FORGOTTEN_ATTEMPT, occurrence);
         }
-        if (Policy.rejectsLateRetries(sender.actorType())) {
-            return ageMillis;
-        }
-        if (type != null && ageMillis >= type.requestRetention().toMillis()) {
-            Supplier<String> occurrence = () ->
-                    attemptOf(sender) + " repeats a once request after " + receiver.path() + " has forgotten its id";
-            sender.environment().eventBus().hazards().report(sender.actorType().actorClass(), LATE_RETRY, occurrence);
-        }
-        return 0;
     }
 
     // ---- receivers

@@ -1,6 +1,5 @@
 /**
- * The inputs and results of a turn: the ways in which a message arrives, the endings of its handler, and the rules that depend on the
- * version of the defaults.
+ * The inputs and results of a turn: the ways in which a message arrives, and the endings of its handler.
  */
 @NullMarked
 package dev.casty.runtime.actor.turn;

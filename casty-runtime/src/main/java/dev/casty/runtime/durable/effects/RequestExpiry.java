@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.effects;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.delivery.RequestTag;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.RetentionClock;
@@ -100,8 +99,7 @@ final class RequestExpiry {
     }
 
     private boolean keepsAllIds() {
-        return Policy.of(activation.type()).keepsAllRequestIds()
-                && !activation.type().hasRequestCount();
+        return !activation.type().hasRequestCount();
     }
 
     /** Whether a new id has to wait until an older one expires. */

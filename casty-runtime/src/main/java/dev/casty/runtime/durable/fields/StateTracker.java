@@ -284,17 +284,6 @@ public final class StateTracker<A> {
         state.baselines = new FieldBaselines<>(state, actor);
     }
 
-    /** Like {@link #keepBaselines}, for an instance that is in use. Does nothing if a field has changed, or can't be encoded. */
-    public void tryToKeepBaselines(A actor) {
-        try {
-            if (state.fields.stream().noneMatch(each -> each.isChanged(actor))) {
-                keepBaselines(actor);
-            }
-        } catch (CodecException e) {
-            // The next change reports it, and reads keep working until then.
-        }
-    }
-
     public boolean hasBaselines() {
         return state.baselines != null;
     }

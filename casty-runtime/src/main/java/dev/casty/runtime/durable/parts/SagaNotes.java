@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a saga's obligations, as entries of the {@link RequestTable} that older versions keep but ignore. Changes are
+ * Stores a saga's obligations, as entries of the {@link RequestTable} . Changes are
  * part of the running handler's change unless noted. Confined to the actor's thread.
  */
 public record SagaNotes(StateParts parts) {
@@ -27,7 +27,9 @@ public record SagaNotes(StateParts parts) {
 
     private static final String PREFIX = RequestTable.SKIPPED + "saga";
     private static final String LEDGER = PREFIX;
+    /** Has no meaning and is never written, but a stored saga may have it. */
     private static final String UNSAFE = PREFIX + ":unsafe";
+
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
     private static final String OUTSIDE_EFFECT = PREFIX + ":outside";
@@ -90,22 +92,9 @@ public record SagaNotes(StateParts parts) {
         }
     }
 
-    /** Like {@link #setLedgerDespiteFailure}, for a ledger that Preview 4 must not ignore. */
-    public void setUnsafeLedgerDespiteFailure(byte[] ledger) {
-        setLedgerDespiteFailure(ledger);
-        parts.requests().note(UNSAFE, Request.internal(UNSAFE, WakeTime.NEVER, StoredReply.none("")));
-    }
-
-    /** Sets whether Preview 4 would do harm by ignoring the ledger. */
-    public void setUnsafeToIgnore(boolean isUnsafe) {
-        if (isUnsafe != (get(UNSAFE) != null)) {
-            set(UNSAFE, isUnsafe ? StoredReply.none("") : null);
-        }
-    }
-
     /** Whether Preview 4 must refuse the state. It would give a later run the step ids of the first. */
     boolean needsMarker() {
-        return get(UNSAFE) != null || run() > 1;
+        return run() > 1;
     }
 
     /** Returns the number of the latest run under this key, or 0. It survives a deletion. */

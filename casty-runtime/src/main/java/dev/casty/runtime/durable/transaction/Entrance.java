@@ -29,27 +29,16 @@ final class Entrance {
     private final List<GeneratedRef> participants;
     private final String id;
     private final List<String> paths;
-    private final boolean queuesForAll;
     private final long deadlineNanos;
     private final long timeoutNanos;
     private @Nullable Ticket ticket;
 
-    /**
-     * Creates the entrance of an attempt that begins now.
-     *
-     * @param queuesForAll whether to wait even for a busy participant that the block may never ask
-     */
-    Entrance(
-            Transactions transactions,
-            List<GeneratedRef> participants,
-            String id,
-            boolean queuesForAll,
-            long deadlineNanos) {
+    /** Creates the entrance of an attempt that begins now. */
+    Entrance(Transactions transactions, List<GeneratedRef> participants, String id, long deadlineNanos) {
         this.transactions = transactions;
         this.participants = participants;
         this.id = id;
         paths = participants.stream().map(GeneratedRef::path).toList();
-        this.queuesForAll = queuesForAll;
         this.deadlineNanos = deadlineNanos;
         timeoutNanos = deadlineNanos - transactions.holds().waits.nanoTime();
     }
@@ -65,8 +54,7 @@ final class Entrance {
         var queue = transactions.starts;
         boolean isFirst = ticket == null;
         if (ticket == null) {
-            ticket = queue.arrive(
-                    queuesForAll || queue.isOverloaded() ? paths : List.of(path), deadlineNanos, isForRetriedHandler());
+            ticket = queue.arrive(paths, deadlineNanos, isForRetriedHandler());
         }
         if (!transactions.holds().waits.await(ticket.start, deadlineNanos) || (isFirst && !awaitLease())) {
             return Thread.currentThread().isInterrupted()
@@ -78,18 +66,18 @@ final class Entrance {
                             null);
         }
         if (isFirst && !id.isEmpty() && transactions.hasRequestTable()) {
-            lookUpId(ticket, isForQuery);
+            lookUpId(isForQuery);
         }
-        queue.acquiring(ticket, path, 1);
+        queue.acquiring(path, 1);
         try {
             return request.get();
         } finally {
-            queue.acquiring(ticket, path, -1);
+            queue.acquiring(path, -1);
         }
     }
 
     /** A request would start its participant, which a query must not do. That participant looks the id up under its hold instead. */
-    private void lookUpId(Ticket started, boolean isForQuery) {
+    private void lookUpId(boolean isForQuery) {
         var waits = transactions.holds().waits;
         long now = waits.nanoTime();
         long nanosLeft = Math.max(1, deadlineNanos - now);
@@ -106,11 +94,11 @@ final class Entrance {
             }
         }
         // Otherwise a participant that doesn't answer would seem to have room for more transactions.
-        requested.forEach(each -> transactions.starts.acquiring(started, each, 1));
+        requested.forEach(each -> transactions.starts.acquiring(each, 1));
         waits.await(
                 CompletableFuture.allOf(lookups.toArray(CompletableFuture<?>[]::new)),
                 now + Math.min(MAX_LOOKUP_NANOS, nanosLeft / 4));
-        requested.forEach(each -> transactions.starts.acquiring(started, each, -1));
+        requested.forEach(each -> transactions.starts.acquiring(each, -1));
     }
 
     /** Returns null unless the participant is running in this process. */

@@ -4,7 +4,6 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.Rollback;
 import dev.casty.runtime.durable.Turn;
@@ -150,7 +149,7 @@ final class HeldState {
         StepResult result;
         try {
             result = performNow(step);
-            if (turn.hasQueuedCommits() && mustRestOnStoredState(step, result)) {
+            if (turn.hasQueuedCommits() && mustRestOnStoredState(result)) {
                 persistence.awaitWrites();
             }
         } catch (JournalException e) {
@@ -165,16 +164,11 @@ final class HeldState {
         return result;
     }
 
-    private boolean mustRestOnStoredState(Step step, StepResult result) {
+    private static boolean mustRestOnStoredState(StepResult result) {
         return switch (result) {
             case Failed failed -> true;
             case Confirmed confirmed -> confirmed.entries().isEmpty();
-            // An earlier program may ask an actor only to lock it, and then read its stored state in another way.
-            case StepResult.Replied replied ->
-                step instanceof Step.Handle
-                        && !Policy.of(turn.actor().actorType()).followsQueuedCommits()
-                        && !persistence.hasAllReceipts()
-                        && !persistence.hasChangedFields();
+            case StepResult.Replied replied -> false;
         };
     }
 

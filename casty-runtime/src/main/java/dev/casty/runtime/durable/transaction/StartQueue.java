@@ -59,7 +59,7 @@ final class StartQueue {
     }
 
     /** Whether a transaction has recently timed out. */
-    synchronized boolean isOverloaded() {
+    private boolean isOverloaded() {
         return node.isOverloadedAt(waits.nanoTime());
     }
 
@@ -90,10 +90,8 @@ final class StartQueue {
     }
 
     /** Counts the beginning (1) or the end (-1) of a running transaction's request for a hold or a lookup. */
-    synchronized void acquiring(Ticket ticket, String path, int change) {
-        if (ticket.paths.contains(path)) {
-            laneOf(path).acquiring += change;
-        }
+    synchronized void acquiring(String path, int change) {
+        laneOf(path).acquiring += change;
     }
 
     private void startOrQueue(Ticket ticket) {

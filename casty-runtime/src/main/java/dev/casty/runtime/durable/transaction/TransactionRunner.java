@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.SendingActor;
 import dev.casty.runtime.actor.send.TransactionBlock;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
@@ -82,16 +81,6 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         private final Waits waits = transactions.holds().waits;
         private final List<String> paths =
                 participants.stream().map(GeneratedRef::path).toList();
-        private final boolean mayReject = participants.stream()
-                .allMatch(each -> Policy.of(each.actorType()).shedsLoad());
-        private final boolean expectsQueuedCommits = participants.stream()
-                .allMatch(each -> Policy.of(each.actorType()).followsQueuedCommits());
-
-        /**
-         * Whether the transaction may wait for others, or fail with them, in more cases than its asks require. With older
-         * defaults, the caller of a transaction without an id may not expect to retry it.
-         */
-        private final boolean mayDependOnOthers = expectsQueuedCommits || !id.isEmpty();
 
         private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
         private final long deadlineNanos;
@@ -109,14 +98,15 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         }
 
         private long ageInHandler() {
-            return !id.isEmpty()
-                            && Runner.currentTask() instanceof SendingActor actor
-                            && actor.input().way().isRetried()
-                    ? ReadOnlyRule.enforcedAge(
-                            actor,
-                            (ActorEndpoint) participants.getFirst().target(),
-                            actor.beforeTransaction(id, this::requestOutcome))
-                    : 0;
+            if (id.isEmpty()
+                    || !(Runner.currentTask() instanceof SendingActor actor)
+                    || !actor.input().way().isRetried()) {
+                return 0;
+            }
+            long millis = actor.beforeTransaction(id, this::requestOutcome);
+            ReadOnlyRule.reportIfForgotten(
+                    actor, (ActorEndpoint) participants.getFirst().target(), millis);
+            return millis;
         }
 
         /** A transaction has no id to renew, so its refusal counts like an abort. */
@@ -129,9 +119,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         <T extends @Nullable Object> T run(Function<Transaction, T> block) {
             RuntimeException thrown = null;
             try {
-                return mayReject && observer == null && !Entrance.isForRetriedHandler()
-                        ? repeatIfRoom(block)
-                        : repeat(block);
+                return observer == null && !Entrance.isForRetriedHandler() ? repeatIfRoom(block) : repeat(block);
             } catch (RuntimeException e) {
                 thrown = e;
                 throw e;
@@ -162,8 +150,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         private <T extends @Nullable Object> T repeat(Function<Transaction, T> block) {
             var backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
             while (true) {
-                // A transaction with an id holds all of its participants in any case.
-                var entrance = new Entrance(transactions, participants, id, mayDependOnOthers, deadlineNanos);
+                var entrance = new Entrance(transactions, participants, id, deadlineNanos);
                 var coordinator =
                         new Coordinator(transactions, entrance, participants, newAttempt(), deadlineNanos, observer);
                 try {
@@ -189,12 +176,8 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         }
 
         private boolean followsQueued() {
-            // With older defaults, a block may rely on its own SQL to see what the participants have committed.
-            boolean mayUseOwnSql = !expectsQueuedCommits && transactions.hasSqlTables();
             // An abort restarts an actor with derived fields, which another transaction's failure must not cause.
-            return mayDependOnOthers
-                    && !mayUseOwnSql
-                    && transactions.holds().haveOneQueue()
+            return transactions.holds().haveOneQueue()
                     && participants.stream().noneMatch(each -> each.actorType().mayHoldDerivedState());
         }
 

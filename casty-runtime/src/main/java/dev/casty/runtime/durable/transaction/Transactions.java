@@ -134,11 +134,6 @@ public final class Transactions {
         return Objects.requireNonNull(journalIfAny(), "journal");
     }
 
-    /** Whether the journal keeps states, views and events in tables that the application can read. */
-    boolean hasSqlTables() {
-        return ReadModels.of(journal()).viewStore() != null;
-    }
-
     boolean hasRequestTable() {
         var requests = ReadModels.of(journal()).requestStore();
         return requests != null && requests.isEnabled();

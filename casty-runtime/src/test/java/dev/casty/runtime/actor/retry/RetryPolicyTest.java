@@ -41,10 +41,10 @@ class RetryPolicyTest {
     }
 
     @Test
-    void aDurableActorGetsBetweenOneAndNineAttempts() {
+    void supervisionAllowsBetweenOneAndNineAttempts() {
         assertThat(IntStream.of(0, 3, 100)
-                        .map(restarts -> RetryPolicy.defaultAttempts(
-                                Supervision.restart().maxRestarts(restarts))))
+                        .map(restarts ->
+                                RetryPolicy.attemptsUnder(Supervision.restart().maxRestarts(restarts))))
                 .containsExactly(1, 3, 9);
     }
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
 /**
- * Remembers when retried handlers first made their {@code once} requests, for actors that aren't durable or have older defaults. Others
+ * Remembers when retried handlers first made their {@code once} requests, for actors that aren't durable. Durable ones
  * store that in their state. A failing handler renews its entry with each attempt. Thread-safe.
  */
 public final class RequestAges {

@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.effects.outbox;
 import dev.casty.AskException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.verdict.Evidence;
@@ -48,7 +47,6 @@ public record CallEvidence(Activation activation) {
 
     /** An earlier activation may have been cut off in an attempt, unless it has left the call to wait for a permit. */
     void recovered(OutboxEntry call, boolean isDurable) {
-
         if (!isDurable) {
             notes().add(call.id(), CallFact.EXTERNAL_ATTEMPT_UNFINISHED);
         } else if (activation.wallMillis() - call.ticket().wakeMillis() > WAKE_UP_MILLIS) {
@@ -56,14 +54,14 @@ public record CallEvidence(Activation activation) {
         }
     }
 
-    /** Returns the verdict on a call that has an outcome, by the rules of the saga's defaults. */
+    /** Returns the verdict on a call that has an outcome. */
     Verdict verdictOn(Call call, Object message) {
         return Verdict.of(of(call, message));
     }
 
     /** Whether withdrawing a pending call from its durable receiver may leave work behind. */
     boolean doubtsWithdrawal(Call call) {
-        return Verdict.of(rejected(call)) == Verdict.UNKNOWN || (waitsInDoubt() && hasAsked(call));
+        return Verdict.of(rejected(call)) == Verdict.UNKNOWN || hasAsked(call);
     }
 
     /**
@@ -85,19 +83,12 @@ public record CallEvidence(Activation activation) {
                         && Services.areProvidedTo(receiver));
     }
 
-    private boolean waitsInDoubt() {
-        return Policy.of(activation.type()).waitsInDoubt();
-    }
-
     private Evidence of(Call call, Object message) {
         var reply = call.reply();
         var answer = switch (reply.state()) {
             case DONE -> Answer.HANDLED;
             // The other saga may have completed, and have been deleted since.
-            case REFUSED ->
-                waitsInDoubt() && OutcomeCodec.isExpiredResult(message, reply.reason())
-                        ? Answer.MISSING
-                        : Answer.REJECTED;
+            case REFUSED -> OutcomeCodec.isExpiredResult(message, reply.reason()) ? Answer.MISSING : Answer.REJECTED;
             case PENDING, NO_REPLY -> OutcomeCodec.isWithdrawn(reply.reason()) ? Answer.REJECTED : Answer.MISSING;
         };
         return answer == Answer.REJECTED ? rejected(call) : new Evidence(answer, false, false);

@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.host.Barrier;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import java.util.function.BooleanSupplier;
@@ -48,10 +47,7 @@ final class MailboxThrottle {
     /** Backpressure only slows a sender down, which is not enough behind a delivery that fails forever. */
     void requireRoom(Destination destination) {
         var head = activation.parts.outbox().pendingBytes() > MAX_STUCK_BYTES ? destination.channel.head() : null;
-        if (head != null
-                && (Policy.of(activation.type()).retriesWithoutLimit()
-                        || Policy.of(destination.type).retriesWithoutLimit())
-                && activation.failures.isFailing(head.entry.id())) {
+        if (head != null && activation.failures.isFailing(head.entry.id())) {
             throw new MailboxFullException(activation.path + " can't deliver more to " + destination.receiver.path()
                     + ": a delivery keeps failing, and the backlog has reached " + (MAX_STUCK_BYTES >> 20)
                     + " MiB, a sixteenth of the heap");

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the {@link DeliveryTerms} of a sender's deliveries. This is the only place where they are derived from
- * annotations: when a handler adds a delivery, or for one that an older version has stored without terms. Confined to
+ * annotations: when a handler adds a delivery, or for one that is stored without terms. Confined to
  * the actor's thread.
  */
 final class SenderTerms {
@@ -51,7 +51,7 @@ final class SenderTerms {
 
     DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind) {
         var retry = message == null ? RetrySettings.NONE : RetryPolicy.settingsOf(message, to.type);
-        return new DeliveryTerms(kind, to.channel.isPipelined() ? durableAttempts(to) : 0, retry, 0);
+        return new DeliveryTerms(kind, to.channel.isPipelined() ? defaultAttempts(to) : 0, retry, 0);
     }
 
     /** Returns the terms of a delivery in the outbox. */
@@ -74,14 +74,14 @@ final class SenderTerms {
         return to.channel.isPipelined() ? of(to, delivery).onChannel(channel) : null;
     }
 
-    /** An undecodable message never reaches an external system, so it gets the attempts of a durable receiver. */
+    /** An undecodable message never reaches an external system, so its attempts are limited. */
     DeliveryTerms whenUndecodable(Destination to, DeliveryTerms terms) {
         return terms.defaultAttempts() > 0
                 ? terms
-                : new DeliveryTerms(terms.kind(), durableAttempts(to), terms.retry(), terms.channel());
+                : new DeliveryTerms(terms.kind(), defaultAttempts(to), terms.retry(), terms.channel());
     }
 
-    private int durableAttempts(Destination to) {
+    private int defaultAttempts(Destination to) {
         return RetryPolicy.defaultAttempts(
                 activation.receivers.planOf(to.receiver, to.type).supervision(), to.type.standsFor());
     }

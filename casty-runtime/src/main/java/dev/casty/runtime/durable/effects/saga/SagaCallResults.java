@@ -57,7 +57,7 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
             if (guard == null || guard.obstacle().isEmpty()) {
                 throw e;
             }
-            return methods.rolledBackIfThrown(new Returned(0, e, true, false));
+            return methods.rolledBackIfRefused(new Returned(0, e, true, false));
         }
     }
 
@@ -66,8 +66,6 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
         var receiver = receiverOf(call);
         var state = driver.state();
         var evidence = new CallEvidence(session.activation);
-        boolean isExpired =
-                OutcomeCodec.isExpiredResult(message.call(), call.reply().reason());
         if (verdictOf(message) == Verdict.NOTHING) {
             boolean mayHaveUsedService = evidence.mayHaveUsedService(call, receiver.actorType(), message.call());
             if (state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep()) {
@@ -80,11 +78,7 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
                     requests.callEnded(receiver.path(), Kind.FAILED_OUTSIDE);
                 }
             }
-            if (isExpired) {
-                SagaHazard.EXPIRED_RESULT.report(
-                        session.activation,
-                        "has taken the missing result of another saga for a refusal, although that may have completed");
-            } else if (mayHaveUsedService) {
+            if (mayHaveUsedService) {
                 driver.reports.receiverMayHaveUsedService(receiver.path());
             }
             boolean isTrusted = call.reply().state() == StoredReply.State.REFUSED
@@ -92,9 +86,9 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
             if (evidence.hasAsked(call) && !isTrusted) {
                 driver.reports.receiverHasAsked(receiver.path());
             }
-        } else if (isExpired && session.waitsInDoubt()) {
+        } else if (OutcomeCodec.isExpiredResult(message.call(), call.reply().reason())) {
             session.notes.setExpiredResult(true);
-        } else if (session.waitsInDoubt() && !state.work().isUndo()) {
+        } else if (!state.work().isUndo()) {
             if (evidence.hasAsked(call) || !receiver.actorType().standsFor().durable()) {
                 boolean isOnlyRequest = state.work().calls() + returned.calls() == 1
                         && requests.receivers().isEmpty();
@@ -109,16 +103,15 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
     private void handleOutside(CallResult message, Call call) throws Exception {
         boolean isOutside = session.notes.isOutsideCall(message.id());
         boolean isDecisive = session.notes.removeOutsideCall(message.id());
-        boolean isAwaited = isDecisive && session.waitsInDoubt();
-        var refusal = isAwaited
+        var refusal = isDecisive
                 ? methods.call(Scope.OUTSIDE, message, () -> methods.handleResult(message))
                         .refusal()
                 : null;
-        if (!isAwaited) {
+        if (!isDecisive) {
             methods.handleResult(message);
         }
         if (isOutside && verdictOf(message) != Verdict.NOTHING) {
-            noteOutsideEffect(call, isAwaited);
+            noteOutsideEffect(call, isDecisive);
         } else if (isOutside && new CallEvidence(session.activation).hasAsked(call)) {
             driver.reports.receiverHasAsked(receiverOf(call).path());
         }
@@ -127,16 +120,11 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
                 ? SagaMethods.refusedFor(refusal.getMessage())
                 : isDecisive ? failureOf(message, call) : "";
         var state = driver.state();
-        boolean isStarting = isAwaited
+        boolean isStarting = isDecisive
                 && state.stage() == Stage.DECIDING
                 && state.completed().isEmpty();
         if (!failure.isEmpty() && (isStarting || state.stage() == Stage.CALLING)) {
             steps.recordRefusal(refusal != null ? refusal : message.refusal());
-        }
-        if (!failure.isEmpty() && !isAwaited) {
-            SagaHazard.OUTSIDE_OF_STEPS.report(
-                    session.activation,
-                    "had gone on to its next step when a call of its @Start or @Await method failed");
         }
         if (isStarting) {
             driver.perform(failure.isEmpty() ? Next.DECIDE : driver.machine().startFailed(failure), false);
@@ -148,8 +136,8 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
         }
     }
 
-    private void noteOutsideEffect(Call call, boolean isAwaited) {
-        if (isAwaited) {
+    private void noteOutsideEffect(Call call, boolean isDecisive) {
+        if (isDecisive) {
             var unreversed = session.notes.unreversed();
             unreversed.add(receiverOf(call).path());
             session.notes.setUnreversed(unreversed);

@@ -89,10 +89,6 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     void start() throws Exception {
-        plan.undeclaredStep()
-                .ifPresent(step -> SagaHazard.UNDECLARED_STEP.report(
-                        session.activation,
-                        "can fail after its step " + step + ", which doesn't declare whether it can be undone"));
         machine = new SagaMachine(plan, SagaState.NEW);
         perform(machine.start(), true);
     }
@@ -115,15 +111,14 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     /**
-     * Makes it durable that the current step may have committed a transaction, which {@link #beginAttempt} has done only if the
-     * compiler could see it. After a crash, the saga then insists on its outcome, even in a release that has rewritten the step.
+     * Makes it durable that the current step may have committed a transaction. After a crash, the saga then insists
+     * on its outcome, even in a release that has rewritten the step.
      */
     void beginTransaction() {
         var required = machine().beforeTransaction();
         var ledger = SagaLedger.write(required, progress());
         if (!required.equals(state()) && !Arrays.equals(ledger, session.notes.ledger())) {
-            session.activation.persistence.writeAhead(
-                    parts -> new SagaNotes(parts).setUnsafeLedgerDespiteFailure(ledger));
+            session.activation.persistence.writeAhead(parts -> new SagaNotes(parts).setLedgerDespiteFailure(ledger));
         }
     }
 
@@ -156,24 +151,8 @@ final class SagaDriver<R extends @Nullable Object> {
     void interrupt(Next next) throws Exception {
         if (next != Next.NOTHING) {
             session.sender.get().retryOwnDeliveries();
-            reportAbandonedRequests();
         }
         perform(next, false);
-    }
-
-    /** Older defaults skip the undo of an uncommitted step whose body seems to make only calls. */
-    private void reportAbandonedRequests() {
-        var step = status().step();
-        boolean isAbandoned = status().phase() == SagaStatus.Phase.RUNNING
-                && !state().step().equals(step)
-                && state().completed().stream().noneMatch(each -> each.step().equals(step));
-        if (isAbandoned && !session.waitsInDoubt()) {
-            new StepRequests(session.activation, step)
-                    .receivers()
-                    .forEach(each -> SagaHazard.KEPT_CHANGE.report(
-                            session.activation,
-                            "doesn't undo its abandoned step " + step + ", which may have changed " + each));
-        }
     }
 
     /**
@@ -244,15 +223,11 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     private boolean awaitsStart() {
-        return session.waitsInDoubt()
-                && context.openCalls() > 0
-                && state().completed().isEmpty()
-                && session.notes.hasDecisiveCalls();
+        return context.openCalls() > 0 && state().completed().isEmpty() && session.notes.hasDecisiveCalls();
     }
 
     private void store(SagaState state) {
         session.notes.setLedger(SagaLedger.write(state, progress()));
-        session.notes.setUnsafeToIgnore(SagaLedger.isUnsafeToIgnore(state, plan));
     }
 
     private void leaveStep() {
@@ -362,15 +337,9 @@ final class SagaDriver<R extends @Nullable Object> {
                     ? ". An attempt of that step may have taken effect: check that, and send Resolve.skip or"
                             + " Resolve.undo"
                     : "";
-            session.deadLetters.keep(
-                    takesResolve() ? Resolve.retry(state().step()) : new Resume(), status().reason() + doubt);
+            session.deadLetters.keep(Resolve.retry(state().step()), status().reason() + doubt);
         }
         report(status().reason());
-    }
-
-    /** A class that Preview 4 has compiled has no handler for it. */
-    boolean takesResolve() {
-        return session.activation.type().messages().indexOf(Resolve.class) >= 0;
     }
 
     /** Lists the saga as stuck, and has it reactivated to repeat that, on whichever node it is by then. */

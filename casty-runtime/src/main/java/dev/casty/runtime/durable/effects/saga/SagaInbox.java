@@ -145,7 +145,7 @@ record SagaInbox(SagaSession session, SagaDriver<?> driver, SagaMethods methods,
         }
         forget(step.name());
         session.notes.setReceived(step.name(), encode(message).encodedMessage());
-        if (refusal == null && returned.calls() > 0 && session.waitsInDoubt()) {
+        if (refusal == null && returned.calls() > 0) {
             methods.context().cancelReminder(SagaNotes.REMINDER);
             driver.interrupt(driver.machine().receivedWithCalls());
         } else {

@@ -186,9 +186,6 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         boolean isDropped = session.deadLetters.find(SagaStatus.NEEDS_OPERATOR).isEmpty();
         if (isDropped && state.work().isUndo() && state.work().calls() > 0 && inbox.way() != Way.EFFECT) {
             driver.interrupt(driver.machine().skip());
-        } else if (!driver.takesResolve()
-                && obstacleTo(Resolve.retry(state.step())).isEmpty()) {
-            driver.interrupt(retry());
         }
     }
 

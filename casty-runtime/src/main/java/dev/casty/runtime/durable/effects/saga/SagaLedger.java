@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a {@link SagaState} to and from its stored form: the {@link SagaProgress}, which every release understands,
- * and a ledger with the rest. A node of Preview 4 changes only the former, so it takes precedence.
+ * Converts a {@link SagaState} to and from its stored form: the {@link SagaProgress}, which has its position, and a ledger
+ * with the rest. A stored ledger may be missing, or belong to an earlier position, so the progress takes precedence.
  */
 final class SagaLedger {
     private static final String ERASED = "erased";
@@ -101,24 +101,9 @@ final class SagaLedger {
         writeNames(state.replacements().settled(), out);
         writeNames(state.replacements().promised(), out);
         if (state.heldAfter() != null) {
-            out.packString(state.heldAfter()); // Preview 5 ignores it
+            out.packString(state.heldAfter());
         }
         return ByteBufUtil.getBytes(out.buffer());
-    }
-
-    /** Whether the progress alone would make a node repeat work, skip it, or reverse what hasn't happened. */
-    static boolean isUnsafeToIgnore(SagaState state, SagaPlan plan) {
-        var work = state.work();
-        return state.stage() == Stage.BLOCKED
-                || state.stage() == Stage.DECIDING
-                || (work.isUndo() && state.phase() == Phase.RUNNING)
-                || work.effect().isOfTransaction()
-                || !work.givenUp().isEmpty()
-                || !state.replacements().equals(Replacements.NONE)
-                || state.completed().stream()
-                        .filter(each -> each.effect() == Effect.UNCERTAIN)
-                        .flatMap(each -> plan.find(each.step()).stream())
-                        .anyMatch(each -> each.reach() == SagaStep.Reach.BOTH);
     }
 
     /** Identifies the position for which a ledger was written. These hash codes are specified, so they never change. */
@@ -155,10 +140,10 @@ final class SagaLedger {
                 status.phase(),
                 status.step(),
                 stage,
-                withResults(isCurrent ? stored.work() : workOf(progress, stage, plan), progress.calls()),
+                withResults(isCurrent ? stored.work() : workOf(progress, stage), progress.calls()),
                 stage == Stage.BLOCKED ? stored.reason() : status.reason(),
                 completed,
-                stored.isPastPoint() ? stored.point() : pointOf(completed, plan, isCurrent),
+                stored.isPastPoint() ? stored.point() : pointOf(completed, plan),
                 stored.replacements(),
                 isCurrent ? stored.heldAfter() : null);
     }
@@ -207,11 +192,9 @@ final class SagaLedger {
                 : Stage.WAITING;
     }
 
-    private static Work workOf(SagaProgress progress, Stage stage, SagaPlan plan) {
+    private static Work workOf(SagaProgress progress, Stage stage) {
         var status = progress.status();
-        boolean mayHaveBegun = stage == Stage.ATTEMPTING
-                && status.phase() == Phase.RUNNING
-                && plan.step(status.step()).reach().isExternal();
+        boolean mayHaveBegun = stage == Stage.ATTEMPTING && status.phase() == Phase.RUNNING;
         var work = status.phase() == Phase.UNDOING
                 ? Work.of(true, Effect.COMMITTED)
                 : Work.of(false, mayHaveBegun ? Effect.UNCERTAIN : Effect.NONE);
@@ -229,17 +212,13 @@ final class SagaLedger {
                 .failed(calls.failure());
     }
 
-    /** A declaration applies to the sagas that are already past it. Removing an undo method never makes a step final. */
-    private static String pointOf(List<Completed> completed, SagaPlan plan, boolean isCurrent) {
-        for (int at = 0; at < completed.size(); at++) {
-            var done = completed.get(at);
-            var earlier = isCurrent || done.owesUndo() ? List.<Completed>of() : completed.subList(0, at);
-            if (plan.find(done.step())
-                    .filter(each -> plan.isFinal(each, earlier))
-                    .isPresent()) {
-                return done.step();
-            }
-        }
-        return "";
+    /** A declaration applies to the sagas that are already past it. */
+    private static String pointOf(List<Completed> completed, SagaPlan plan) {
+        return completed.stream()
+                .map(Completed::step)
+                .filter(each ->
+                        plan.find(each).filter(SagaStep::isPointOfNoReturn).isPresent())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -77,7 +77,7 @@ final class SagaMachine {
 
     /** Whether the saga can't be undone once the current step has taken effect. */
     boolean isAtFinalStep() {
-        return phase == Phase.RUNNING && !step.isEmpty() && plan.isFinal(current(), completed);
+        return phase == Phase.RUNNING && !step.isEmpty() && current().isPointOfNoReturn();
     }
 
     // ---- choosing the next step
@@ -163,9 +163,8 @@ final class SagaMachine {
 
     /** Returns the state that must be durable before an attempt of the current step begins. */
     SagaState beforeAttempt() {
-        boolean changes = stage == Stage.ATTEMPTING && work.effect() == Effect.NONE && isExternal();
-        var doubt = changes && current().runsTransaction() ? Effect.TRANSACTION_IN_DOUBT : Effect.UNCERTAIN;
-        return changes ? state().with(work.with(doubt)) : state();
+        boolean changes = stage == Stage.ATTEMPTING && work.effect() == Effect.NONE;
+        return changes ? state().with(work.with(Effect.UNCERTAIN)) : state();
     }
 
     /** Returns the state that must be durable before the current step runs a transaction. */
@@ -174,24 +173,19 @@ final class SagaMachine {
         return changes ? state().with(work.with(Effect.TRANSACTION_IN_DOUBT)) : state();
     }
 
-    private boolean isExternal() {
-        return current().reach().isExternal();
-    }
-
     /** An attempt has thrown an exception, and will be repeated. */
     void attemptFailed() {
-        if (isExternal() && !work.isUndo() && !work.effect().isOfTransaction()) {
+        if (!work.isUndo() && !work.effect().isOfTransaction()) {
             work = work.with(Effect.UNCERTAIN).withFailedAttempt();
         }
     }
 
     /** Like {@link #attemptFailed()}, with the outcome of the attempt's transaction if it has started one. */
     void attemptFailed(@Nullable Outcome transaction) {
-        if (transaction == null && !current().runsTransaction()) {
+        if (transaction == null) {
             attemptFailed();
-        } else if (transaction == null || transaction == Outcome.ABORTED) {
-            // A request to a service may have succeeded, and only a committed transaction lets the undo method reverse
-            // it.
+        } else if (transaction == Outcome.ABORTED) {
+            // A request to a service may have succeeded, and its undo method needs a committed transaction.
             transactionEnded(current().hasRequest() ? Outcome.IN_DOUBT : Outcome.ABORTED);
         } else {
             transactionEnded(transaction);
@@ -227,11 +221,11 @@ final class SagaMachine {
 
     /** Returns the evidence about the step's own work, which is all there is if none of its calls is done. */
     private Evidence besideCalls() {
-        return Evidence.rejected(true, isExternal() && mindsExternalWork());
+        return Evidence.rejected(true, mindsExternalWork());
     }
 
     private Evidence afterRefusal(boolean isTrusted) {
-        return Evidence.rejected(work.effect() == Effect.UNCERTAIN && !refusalOutweighsRestart(), !isTrusted);
+        return Evidence.rejected(work.effect() == Effect.UNCERTAIN, !isTrusted);
     }
 
     /** Follows {@link #attemptEnded} if the attempt has run a transaction, and its changes are kept. */
@@ -256,16 +250,7 @@ final class SagaMachine {
     /** Whether a step's external work outlasts the refusal of its calls, and its undo method or an operator has to reverse it. */
     private boolean mindsExternalWork() {
         return current().hasRequest()
-                && (current().isPointOfNoReturn()
-                        || (current().undo() != null && current().undoReach().isExternal()));
-    }
-
-    /**
-     * Whether a refusal counts although a crash may have hidden an earlier attempt. A program that declares no point of
-     * no return must not start to wait for an operator after a restart.
-     */
-    boolean refusalOutweighsRestart() {
-        return isDoubtedOnlyForRestart() && isAtFinalStep() && !current().isPointOfNoReturn();
+                && (current().isPointOfNoReturn() || current().undo() != null);
     }
 
     /**
@@ -324,10 +309,7 @@ final class SagaMachine {
         boolean isLast = plan.indexOf(step) == plan.steps().size() - 1;
         return point.isEmpty()
                 && !isAtFinalStep()
-                && (current().undo() != null
-                        || current().isOptional()
-                        || current().reach() == Reach.NONE
-                        || !isLast);
+                && (current().undo() != null || current().isOptional() || !isLast);
     }
 
     // ---- waits, timeouts and cancellations
@@ -368,11 +350,10 @@ final class SagaMachine {
 
     /** If only a restart casts doubt on a final step that uses actors, an attempt settles that without an operator. */
     private boolean needsAnotherAttempt() {
-        return isDoubtedOnlyForRestart() && isAtFinalStep() && current().reach() == Reach.BOTH;
-    }
-
-    private boolean isDoubtedOnlyForRestart() {
-        return work.effect() == Effect.UNCERTAIN && !work.hasFailedAttempt();
+        return work.effect() == Effect.UNCERTAIN
+                && !work.hasFailedAttempt()
+                && isAtFinalStep()
+                && current().reach() == Reach.BOTH;
     }
 
     /** Withdrawing some of several calls could leave a step half done, which only an undo method repairs. */
@@ -388,21 +369,18 @@ final class SagaMachine {
 
     /** Returns why the saga refuses {@code Cancel} and {@code Abort}. */
     Optional<String> whyNotCancelable(boolean givesUpStep) {
-        var last = point.isEmpty() && !givesUpStep
-                ? plan.endOfCancellation(completed).orElse("")
-                : point;
         if (phase == Phase.COMPLETED) {
             return Optional.of("is already completed");
         } else if (phase != Phase.RUNNING) {
             return Optional.empty();
         } else if (heldAfter != null && step.isEmpty()) {
             return Optional.of("can't be canceled, because it has run the last step of an earlier release");
-        } else if (!last.isEmpty()) {
-            return Optional.of("can no longer be canceled, because its completed step " + last + " has no undo method");
+        } else if (!point.isEmpty()) {
+            return Optional.of(
+                    "can no longer be canceled, because its completed step " + point + " has no undo method");
         }
         boolean isUnderway = stage == Stage.CALLING || work.effect() != Effect.NONE;
-        boolean isAtPoint =
-                !givesUpStep && isUnderway && isAtFinalStep() && current().isPointOfNoReturn();
+        boolean isAtPoint = !givesUpStep && isUnderway && isAtFinalStep();
         return isAtPoint || (stage == Stage.BLOCKED && !work.isUndo())
                 ? Optional.of("can't be canceled, because its step " + step + " may have taken effect")
                 : Optional.empty();

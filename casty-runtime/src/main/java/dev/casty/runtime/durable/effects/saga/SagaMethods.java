@@ -4,7 +4,6 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.saga.StepId;
 import dev.casty.saga.StepRefusedException;
@@ -29,10 +28,10 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
     /**
      * The outcome of a method that has not failed.
      *
-     * @param isThrown whether the refusal was thrown, or passed to a {@code ctx.refuse} that rolls back in the same way
+     * @param rollsBack whether the refusal discards the method's changes
      * @param isAbort whether it only counts as a refusal because {@code @Retry(abortOn)} lists it
      */
-    record Returned(int calls, @Nullable Throwable refusal, boolean isThrown, boolean isAbort) {
+    record Returned(int calls, @Nullable Throwable refusal, boolean rollsBack, boolean isAbort) {
         /** Returns the end of a sentence about the step, or an empty string. */
         String failure() {
             return refusal == null ? "" : refusedFor(refusal.getMessage());
@@ -67,7 +66,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
     Returned receive(SagaStep.Action action, String step, Object message) throws Exception {
         var returned = call(Scope.OUTSIDE, message, () -> action.run(idOf(step), message));
         boolean isKept = !step.isEmpty() || session.hasDelivered() || returned.calls() > 0;
-        return isKept && returned.refusal() instanceof StepRefusedException ? returned : rolledBackIfThrown(returned);
+        return isKept && returned.refusal() instanceof StepRefusedException ? returned : rolledBackIfRefused(returned);
     }
 
     /** Passes a result to its {@code @OnResult} method. */
@@ -92,11 +91,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         session.enter(scope);
         try {
             run(body);
-            return new Returned(
-                    session.leave(),
-                    refusal.get(),
-                    refusal.get() != null && Policy.of(type).rollsBackEveryRefusal(),
-                    false);
+            return new Returned(session.leave(), refusal.get(), refusal.get() != null, false);
         } catch (Exception thrown) {
             var e = unwrapJoined(thrown);
             boolean isRefusal = e instanceof StepRefusedException
@@ -132,7 +127,7 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
                 session.guard.finish();
             }
         } finally {
-            if (session.waitsInDoubt() && session.activation.turn.early().haveLeftChange()) {
+            if (session.activation.turn.early().haveLeftChange()) {
                 session.notes.setEarlyChange();
             }
             requireOnlyReads();
@@ -146,10 +141,10 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         }
     }
 
-    /** Discards the changes and effects of a method that has thrown its refusal. The handler must have made no others. */
-    Returned rolledBackIfThrown(Returned returned) {
+    /** Discards the changes and effects of a method that has refused. The handler must have made no others. */
+    Returned rolledBackIfRefused(Returned returned) {
         var refusal = returned.refusal();
-        if (refusal == null || !returned.isThrown()) {
+        if (refusal == null || !returned.rollsBack()) {
             return returned;
         }
         session.activation.undoHandler(refusal);

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The steps of a saga in the running release.
@@ -54,44 +53,6 @@ record SagaPlan(String saga, List<SagaStep> steps, Predicate<String> lacksStepAf
 
     boolean needsUndo(Completed step) {
         return step.owesUndo() || hasUndo(step.step());
-    }
-
-    /** Whether undoing the saga would reverse earlier steps but leave this one, such as the credit after a debit. */
-    boolean isFinal(SagaStep step, List<Completed> earlier) {
-        return step.isPointOfNoReturn() || (step.reach() != SagaStep.Reach.NONE && lacksUndo(step, earlier));
-    }
-
-    private boolean lacksUndo(SagaStep step, List<Completed> earlier) {
-        return step.kind() == SagaStep.Kind.STEP
-                && step.undo() == null
-                && !step.isOptional()
-                && earlier.stream().anyMatch(this::needsUndo);
-    }
-
-    /** Returns a completed step that would be final if it had an effect. It ends the time for {@code Cancel} all the same. */
-    Optional<String> endOfCancellation(List<Completed> completed) {
-        return IntStream.range(0, completed.size())
-                .mapToObj(at ->
-                        find(completed.get(at).step()).filter(each -> lacksUndo(each, completed.subList(0, at))))
-                .flatMap(Optional::stream)
-                .filter(each -> each.reach() == SagaStep.Reach.NONE)
-                .map(SagaStep::name)
-                .findFirst();
-    }
-
-    /** Returns a step before the point of no return that has no undo method, although the saga can fail after it. */
-    Optional<String> undeclaredStep() {
-        String undeclared = null;
-        for (var each : steps) {
-            boolean isStep = each.kind() == SagaStep.Kind.STEP;
-            if (each.isRetired()) {
-                continue;
-            } else if (each.isPointOfNoReturn() || (undeclared != null && !(isStep && each.isOptional()))) {
-                return Optional.ofNullable(undeclared);
-            }
-            undeclared = isStep && each.undo() == null ? each.name() : undeclared;
-        }
-        return Optional.empty();
     }
 
     // ---- retired steps and their replacements

@@ -35,27 +35,18 @@ record SagaReports(SagaActor<?> saga, ActorCell cell, SagaSession session) {
 
     /** Reports a call that counts as having had no effect, although the rollback of its receiver may have missed something. */
     void receiverMayHaveUsedService(String receiver) {
-        var occurrence =
+        add(
                 "has taken a refused or withdrawn call for one without an effect, although an unfinished attempt of "
-                        + receiver + " may have reached a service";
-        if (session.waitsInDoubt()) {
-            add(occurrence, "Check that service");
-        } else {
-            SagaHazard.RELAYED_REQUEST.report(session.activation, occurrence);
-        }
+                        + receiver + " may have reached a service",
+                "Check that service");
     }
 
     /** Reports a request that counts as having had no effect, although its receiver's rollback hasn't reached another actor. */
     void receiverHasAsked(String receiver) {
-        var occurrence = "has taken a refused or withdrawn request for one without an effect, although " + receiver
-                + " has made a once request for it";
-        if (session.waitsInDoubt()) {
-            add(
-                    occurrence,
-                    "Reverse that by hand, or declare trustRefusal = true if a refusal leaves nothing to reverse");
-        } else {
-            SagaHazard.DOUBTFUL_REJECTION.report(session.activation, occurrence);
-        }
+        add(
+                "has taken a refused or withdrawn request for one without an effect, although " + receiver
+                        + " has made a once request for it",
+                "Reverse that by hand, or declare trustRefusal = true if a refusal leaves nothing to reverse");
     }
 
     /** Reports a message of an undo method that was handled, by a receiver whose state lacks the step's work. */

@@ -6,7 +6,6 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.retry.RetryPolicy;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.context.Activation;
 import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
@@ -158,7 +157,7 @@ public final class SagaSession {
     }
 
     private void noteIfOutside() {
-        if (isInMethod && scope == Scope.OUTSIDE && waitsInDoubt()) {
+        if (isInMethod && scope == Scope.OUTSIDE) {
             notes.setOutsideEffect();
         }
     }
@@ -167,10 +166,6 @@ public final class SagaSession {
     boolean lacksStepAfter(String passed) {
         return activation.system.otherReleases().stream()
                 .anyMatch(each -> each.addsStepAfter(passed, activation.type()));
-    }
-
-    boolean waitsInDoubt() {
-        return Policy.of(activation.type()).waitsInDoubt();
     }
 
     private void send(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {

@@ -1,12 +1,10 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
 import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
-import dev.casty.saga.StepRefusedException;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
 import java.util.Objects;
@@ -24,24 +22,23 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         var requests = newRequests();
         Returned returned;
         try {
-            var attempt = keepingFields(attempt(step, trigger, transaction, requests));
-            returned = methods.rolledBackIfThrown(settled(withoutDeliveries(attempt), transaction.outcome()));
+            var attempt = attempt(step, trigger, transaction, requests);
+            returned = methods.rolledBackIfRefused(settled(attempt, transaction.outcome()));
         } catch (Exception | Error e) {
             driver.attemptFailed(transaction.outcome());
             throw e;
         }
-        boolean isRefused = transaction.outcome() == null && returned.refusal() != null;
-        boolean isTrusted = isRefused && step.trustsRefusal() && !returned.isAbort();
-        if (isRefused && !isTrusted && machine.refusalOutweighsRestart()) {
-            weighRefusal(returned, step);
-        }
-        if (returned.isThrown()) {
+        boolean isTrusted = transaction.outcome() == null
+                && returned.refusal() != null
+                && step.trustsRefusal()
+                && !returned.isAbort();
+        if (returned.rollsBack()) {
             driver.rolledBack();
         }
         recordRefusal(returned.refusal());
         notePlainSends();
         machine.attemptEnded(returned.calls(), returned.failure(), isTrusted);
-        if (transaction.outcome() != null && !returned.isThrown()) {
+        if (transaction.outcome() != null && !returned.rollsBack()) {
             machine.committedAfterTransaction(transaction.outcome());
         }
         endIfDone(requests);
@@ -57,18 +54,6 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         } finally {
             requests.attemptEnded(returned != null && returned.refusal() == null);
         }
-    }
-
-    /** In version 1, a step that has sent nothing keeps what it has recorded before its {@code StepRefusedException}. */
-    private Returned keepingFields(Returned returned) {
-        var activation = session.activation;
-        boolean keepsFields = returned.refusal() instanceof StepRefusedException refusal
-                && !activation.type().isRefusal(refusal)
-                && !Policy.of(activation.type()).rollsBackEveryRefusal()
-                && !activation.persistence.effects().hasHeld()
-                && returned.calls() == 0
-                && !session.hasDelivered();
-        return keepsFields ? new Returned(0, returned.refusal(), false, false) : returned;
     }
 
     /** Such a message is sent after the commit, at most once, and its outcome goes nowhere. */
@@ -99,33 +84,6 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         return transaction == Outcome.COMMITTED && returned.refusal() != null
                 ? new Returned(0, returned.refusal(), true, false)
                 : returned;
-    }
-
-    /** An exception in {@code abortOn}, such as a duplicate key, may be the very trace of an earlier attempt. */
-    private void weighRefusal(Returned returned, SagaStep step) {
-        if (returned.isAbort()) {
-            driver.machine().attemptFailed();
-        } else {
-            SagaHazard.HIDDEN_ATTEMPT.report(
-                    session.activation,
-                    "is undone because its final step " + step.name()
-                            + " was refused, but an attempt before a restart may have taken effect");
-        }
-    }
-
-    /** A refused step is not undone, so its deliveries must not be committed. */
-    private Returned withoutDeliveries(Returned returned) {
-        if (returned.refusal() == null || returned.isThrown() || !session.hasDelivered()) {
-            return returned;
-        }
-        warn("has rolled back the step " + driver.state().step() + " with its deliveries, because it called ctx.refuse."
-                + " To announce a refusal, deliver the message from an undo method");
-        return new Returned(returned.calls(), returned.refusal(), true, false);
-    }
-
-    private void warn(String text) {
-        var activation = session.activation;
-        activation.system.events().warn(activation.type().actorClass(), activation.path + " " + text);
     }
 
     void undo(Object trigger) throws Exception {
@@ -166,17 +124,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     Scope scope() {
         var work = driver.state().work();
         var step = driver.machine().current();
-        session.guard = work.isUndo() ? newGuard(step, work.effect()) : null;
+        session.guard = work.isUndo() ? new UndoGuard(session, driver) : null;
         session.undoesCommittedStep = work.effect() == Effect.COMMITTED;
-        session.reliesOnStep =
-                step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
+        session.reliesOnStep = step.undo() != null || driver.machine().isAtFinalStep();
         return work.isUndo() ? Scope.UNDO : Scope.STEP;
-    }
-
-    private UndoGuard newGuard(SagaStep step, Effect effect) {
-        return session.waitsInDoubt()
-                ? new StrictUndoGuard(session, driver)
-                : new LenientUndoGuard(session, step, effect);
     }
 
     /** Only the first failure of a saga that nothing else is undoing explains its result. */
@@ -207,9 +158,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         } else if (driver.state().work().effect() != Effect.NONE) {
             return "";
         }
-        for (var each : requests.changes(session.waitsInDoubt()).entrySet()) {
+        for (var each : requests.changes().entrySet()) {
             var change = (each.getValue() == StepRequests.UNKNOWN ? "may have" : "has") + " changed " + each.getKey();
-            if (session.waitsInDoubt() && each.getValue() <= 1) {
+            if (each.getValue() <= 1) {
                 return change;
             }
             reportKept(change);

@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.send.ReadOnlyRule;
-import dev.casty.runtime.actor.turn.Policy;
 import dev.casty.runtime.actor.turn.RequestOutcome;
 import dev.casty.runtime.actor.turn.Services;
 import dev.casty.runtime.durable.OnceAsks;
@@ -63,7 +62,8 @@ final class StepRequests {
     void asks(RetryingRequest request, Object message) {
         attempt = attempt == null ? newAttempt() : attempt;
         long ageMillis = attempt.add(request);
-        request.setAge(ReadOnlyRule.enforcedAge(activation.turn.actor(), request.receiver(), ageMillis));
+        ReadOnlyRule.reportIfForgotten(activation.turn.actor(), request.receiver(), ageMillis);
+        request.setAge(ageMillis);
         request.mark(new OriginMark(activation.turn.early().repeatable(), false, 0));
         asked.put(request.path(), request);
         var type = request.receiver().knownType();
@@ -90,9 +90,7 @@ final class StepRequests {
             (attempt == null ? newAttempt() : attempt).attemptEnded(hasSucceeded);
         }
         if (!hasSucceeded) {
-            Stream.concat(
-                            called.stream(),
-                            Policy.of(activation.type()).waitsInDoubt() ? delivered.stream() : Stream.empty())
+            Stream.concat(called.stream(), delivered.stream())
                     .map(GeneratedRef::path)
                     .distinct()
                     .forEach(each -> noteOnce(Note.ofCall(each, Kind.ROLLED_BACK)));
@@ -107,9 +105,7 @@ final class StepRequests {
     }
 
     private boolean isAnsweredByService(RetryingRequest request) {
-        return Policy.of(activation.type()).waitsInDoubt()
-                && request.outcome().get() == RequestOutcome.DONE
-                && Services.areProvidedTo(request.receiver());
+        return request.outcome().get() == RequestOutcome.DONE && Services.areProvidedTo(request.receiver());
     }
 
     private void noteOnce(Note note) {
@@ -206,13 +202,12 @@ final class StepRequests {
     }
 
     /** Returns how often each actor has been changed, without those that haven't. Only this attempt's receivers can be asked. */
-    Map<String, Integer> changes(boolean mayFence) {
+    Map<String, Integer> changes() {
         var changes = new LinkedHashMap<String, Integer>();
         for (var path : receivers()) {
             var request = asked.get(path);
-            boolean isKnown = request != null && (mayFence || request.outcome().get() == RequestOutcome.DONE);
             try {
-                changes.put(path, request != null && isKnown ? changesOf(request.receiver()) : UNKNOWN);
+                changes.put(path, request != null ? changesOf(request.receiver()) : UNKNOWN);
             } catch (AskException e) {
                 changes.put(path, UNKNOWN);
             }
@@ -222,7 +217,7 @@ final class StepRequests {
     }
 
     /** Returns how often the step has changed an actor's state, or {@link #UNKNOWN}. Throws like {@link #verdictsOn}. */
-    int changesOf(ActorEndpoint receiver) {
+    private int changesOf(ActorEndpoint receiver) {
         var answers = notesOf(receiver.path())
                 .filter(Note::mayHaveChanged)
                 .map(each -> each.kind() == Kind.DELIVERED ? Evidence.Answer.HANDLED : lookUp(receiver, each))
@@ -246,9 +241,7 @@ final class StepRequests {
             request.deliver(ask);
             return Boolean.FALSE.equals(ask.await()) ? Evidence.Answer.REJECTED : Evidence.Answer.HANDLED;
         } catch (AskException e) {
-            if (!Policy.of(activation.type()).waitsInDoubt()) {
-                return Evidence.Answer.MISSING;
-            } else if (RetryingRequest.isTemporary(e)) {
+            if (RetryingRequest.isTemporary(e)) {
                 throw e;
             } else if (OutcomeCodec.traceIn(e) == OutcomeCodec.Trace.ONCE_REQUEST) {
                 relays.add(receiver.path());

@@ -70,7 +70,7 @@ final class StepTransaction implements TransactionObserver {
     }
 
     private void checkStep(String requestId) {
-        if (!requestId.contains(stepId.toString()) || !step.reach().isExternal()) {
+        if (!requestId.contains(stepId.toString())) {
             throw rejection("the step " + step.name() + " may be repeated. Give it a StepId parameter, and use"
                     + " once(id.toString())");
         } else if (outcome == Outcome.COMMITTED

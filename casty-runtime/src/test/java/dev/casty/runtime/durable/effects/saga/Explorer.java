@@ -40,8 +40,7 @@ final class Explorer {
         OPTIONAL_EXTERNAL(0, true),
         FINAL_CALL(1, false),
         FINAL_FAN_OUT(2, false),
-        DECLARED_CALL(1, false),
-        DECLARED_EXTERNAL(0, false),
+        FINAL_EXTERNAL(0, false),
         AWAIT(0, false);
 
         final int calls;
@@ -63,10 +62,9 @@ final class Explorer {
         SagaStep toStep(String name) {
             SagaStep.Action nothing = (id, message) -> {};
             var step = this == AWAIT ? SagaStep.await(name, nothing) : SagaStep.step(name, name, nothing);
-            var reach = calls > 0 ? Reach.ACTORS : Reach.EXTERNAL;
-            step = hasUndo ? step.undo("-" + name, nothing).undoReach(reach) : step;
-            step = is("OPTIONAL") ? step.optional() : is("DECLARED") ? step.pointOfNoReturn() : step;
-            return step.reach(reach);
+            step = hasUndo ? step.undo("-" + name, nothing) : step;
+            step = is("OPTIONAL") ? step.optional() : is("FINAL") ? step.pointOfNoReturn() : step;
+            return step.reach(calls > 0 ? Reach.BOTH : Reach.EXTERNAL);
         }
     }
 
@@ -92,15 +90,6 @@ final class Explorer {
                         .mapToObj(at -> shapes.get(at).toStep("" + at))
                         .toList(),
                 passed -> false);
-    }
-
-    /** The compiler warns about a first step that can't be undone and doesn't say so. */
-    static boolean declaresWhatIsIrreversible(List<Shape> shapes) {
-        return shapes.stream()
-                .filter(each -> each != Shape.AWAIT && !each.is("OPTIONAL"))
-                .findFirst()
-                .filter(each -> each.is("FINAL"))
-                .isEmpty();
     }
 
     /** Returns the stages that the saga has reached. */
@@ -164,8 +153,7 @@ final class Explorer {
 
     private void attempt(Node before, SagaState durable) {
         var shape = shapeOf(before);
-        var node =
-                new Node(before.state(), before.parts(), 0, 0, before.mayBlock() || shape == Shape.DECLARED_EXTERNAL);
+        var node = new Node(before.state(), before.parts(), 0, 0, before.mayBlock() || shape == Shape.FINAL_EXTERNAL);
         boolean isUndo = node.state().work().isUndo();
         if (shape.calls > 0) {
             require(!isUndo || partsOf(node) > 0, "undoes what hasn't happened", node);

@@ -28,7 +28,7 @@ class SagaMachineTest {
                     .map(last -> Stream.concat(first.stream(), Stream.of(last)).toList()));
         }
 
-        sagas.filter(Explorer::declaresWhatIsIrreversible).forEach(each -> stages.addAll(new Explorer(each).explore()));
+        sagas.forEach(each -> stages.addAll(new Explorer(each).explore()));
 
         assertThat(stages).containsExactly(Stage.values());
     }
@@ -63,7 +63,8 @@ class SagaMachineTest {
 
     @Test
     void aLastStepThatNothingCanUndoCompletesTheSagaDespiteATimeoutAndACancellation() {
-        var machine = new SagaMachine(new SagaPlan("saga", List.of(step("pay")), passed -> false), SagaState.NEW);
+        var machine = new SagaMachine(
+                new SagaPlan("saga", List.of(step("pay").pointOfNoReturn()), passed -> false), SagaState.NEW);
         machine.start();
         machine.decided(true);
         machine.attemptEnded(1, "", false);
@@ -77,27 +78,9 @@ class SagaMachineTest {
     }
 
     @Test
-    void aStepWithoutEffectsEndsCancellationButIsNoPointOfNoReturn() {
-        var steps = new SagaStep[] {
-            step("debit").undo("refund", (id, message) -> {}),
-            step("note").reach(SagaStep.Reach.NONE),
-            SagaStep.await("wait", (id, message) -> {})
-        };
-        var machine = new SagaMachine(
-                new SagaPlan("saga", List.of(steps), passed -> false), run(SagaState.NEW, new ArrayList<>(), steps));
-
-        assertThat(machine.whyNotCancelable(false)).isPresent();
-        machine.timedOut();
-        assertThat(machine.state().isAttempting("debit", true)).isTrue();
-    }
-
-    @Test
     void aStepWhoseCallIsRefusedIsUndoneOnlyIfItHasMadeARequestToo() {
         for (boolean requests : new boolean[] {false, true}) {
-            var debit = step("debit")
-                    .reach(SagaStep.Reach.BOTH)
-                    .undo("refund", (id, message) -> {})
-                    .undoReach(SagaStep.Reach.BOTH);
+            var debit = step("debit").reach(SagaStep.Reach.BOTH).undo("refund", (id, message) -> {});
             var machine = new SagaMachine(
                     new SagaPlan("saga", List.of(requests ? debit.requests() : debit), passed -> false), SagaState.NEW);
             machine.start();
