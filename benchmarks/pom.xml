@@ -14,7 +14,6 @@
   <description>Workload benchmarks of Casty and its peers, and JMH microbenchmarks. Built only with -Pbenchmarks, as in CI.</description>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -21,108 +21,102 @@
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
   </properties>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- region plugins -->
+      <plugin>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-maven-plugin</artifactId>
+        <version>${kotlin.version}</version>
+        <configuration>
+          <annotationProcessorPaths>
+            <annotationProcessorPath>
+              <groupId>dev.casty</groupId>
+              <artifactId>casty-processor</artifactId>
+              <version>${casty.version}</version>
+            </annotationProcessorPath>
+          </annotationProcessorPaths>
+          <annotationProcessorArgs>
+            <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
+          </annotationProcessorArgs>
+          <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
+          <correctErrorTypes>true</correctErrorTypes>
+          <mapDiagnosticLocations>true</mapDiagnosticLocations>
+        </configuration>
+        <executions>
+          <!-- Generates Java stubs of the Kotlin classes and runs the processor on them. -->
+          <execution>
+            <id>kapt</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>kapt</goal>
+            </goals>
+            <configuration>
+              <sourceDirs>
+                <sourceDir>src/main/kotlin</sourceDir>
+              </sourceDirs>
+            </configuration>
+          </execution>
+          <!-- Runs before javac, which compiles the generated sources. -->
+          <execution>
+            <id>compile</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <sourceDirs>
+                <sourceDir>src/main/kotlin</sourceDir>
+                <sourceDir>target/generated-sources/kapt/compile</sourceDir>
+              </sourceDirs>
+              <args>
+                <arg>-Werror</arg>
+              </args>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-compile</id>
+            <phase>process-test-sources</phase>
+            <goals>
+              <goal>test-compile</goal>
+            </goals>
+            <configuration>
+              <sourceDirs>
+                <sourceDir>src/test/kotlin</sourceDir>
+              </sourceDirs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <proc>none</proc>
+        </configuration>
+      </plugin>
+      <!-- endregion plugins -->
+    </plugins>
+  </build>
+
   <profiles>
-    <profile>
-      <!-- The Kotlin compiler and Casty's processor run inside Maven's own JVM, regardless of the toolchain. -->
-      <id>kotlin</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.jetbrains.kotlin</groupId>
-          <artifactId>kotlin-stdlib</artifactId>
-          <version>${kotlin.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <!-- region plugins -->
-          <plugin>
-            <groupId>org.jetbrains.kotlin</groupId>
-            <artifactId>kotlin-maven-plugin</artifactId>
-            <version>${kotlin.version}</version>
-            <configuration>
-              <annotationProcessorPaths>
-                <annotationProcessorPath>
-                  <groupId>dev.casty</groupId>
-                  <artifactId>casty-processor</artifactId>
-                  <version>${casty.version}</version>
-                </annotationProcessorPath>
-              </annotationProcessorPaths>
-              <annotationProcessorArgs>
-                <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
-              </annotationProcessorArgs>
-              <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
-              <correctErrorTypes>true</correctErrorTypes>
-              <mapDiagnosticLocations>true</mapDiagnosticLocations>
-            </configuration>
-            <executions>
-              <!-- Generates Java stubs of the Kotlin classes and runs the processor on them. -->
-              <execution>
-                <id>kapt</id>
-                <phase>generate-sources</phase>
-                <goals>
-                  <goal>kapt</goal>
-                </goals>
-                <configuration>
-                  <sourceDirs>
-                    <sourceDir>src/main/kotlin</sourceDir>
-                  </sourceDirs>
-                </configuration>
-              </execution>
-              <!-- Runs before javac, which compiles the generated sources. -->
-              <execution>
-                <id>compile</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
-                <configuration>
-                  <sourceDirs>
-                    <sourceDir>src/main/kotlin</sourceDir>
-                    <sourceDir>target/generated-sources/kapt/compile</sourceDir>
-                  </sourceDirs>
-                  <args>
-                    <arg>-Werror</arg>
-                  </args>
-                </configuration>
-              </execution>
-              <execution>
-                <id>test-compile</id>
-                <phase>process-test-sources</phase>
-                <goals>
-                  <goal>test-compile</goal>
-                </goals>
-                <configuration>
-                  <sourceDirs>
-                    <sourceDir>src/test/kotlin</sourceDir>
-                  </sourceDirs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <proc>none</proc>
-            </configuration>
-          </plugin>
-          <!-- endregion plugins -->
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <!-- Not part of an application's build: tests every kind of Kotlin class and property, with any -Dcasty.depth. -->
       <id>constructs</id>
       <activation>
-        <jdk>[21,)</jdk>
         <property>
           <name>casty.depth</name>
         </property>

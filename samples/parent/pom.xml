@@ -16,7 +16,6 @@
   <description>The build setup that all sample modules share.</description>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

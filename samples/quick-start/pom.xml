@@ -19,11 +19,5 @@
         <compilerArgs><arg>-Acasty.defaults=3</arg></compilerArgs>
       </configuration>
     </plugin>
-    <!-- Finds an installed JDK 25 or newer when Maven itself runs on an older Java. -->
-    <plugin>
-      <artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
-      <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
-      <executions><execution><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
-    </plugin>
   </plugins></build>
 </project>

@@ -16,7 +16,6 @@
   <description>Compiles the actors of the test modules as an application would.</description>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
     <!-- Not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The newest version. The enum Defaults in the fixtures must agree. -->

@@ -1,14 +1,12 @@
 name: Install the build tools
-description: JDK 21 and 25, Maven, Node.js, PostgreSQL, PgBouncer and promtool. The runner already has Chrome.
+description: JDK 25, Maven, Node.js, PostgreSQL, PgBouncer and promtool. The runner already has Chrome.
 runs:
   using: composite
   steps:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: |
-          21
-          25
+        java-version: 25
         cache: maven
     - uses: actions/setup-node@v5
       with:
