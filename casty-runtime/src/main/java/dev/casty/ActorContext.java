@@ -37,8 +37,8 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Returns the child with this name, spawning it from {@code spec} if it doesn't exist. Does not block; the child
-     * starts asynchronously. With {@code -Acasty.defaults=2} or later, a durable actor's child starts only when the
-     * handler's messages are sent. A child is supervised by this actor, and stops when this actor stops or restarts.
+     * starts asynchronously. A durable actor's child starts only when the handler's messages are sent. A child
+     * is supervised by this actor, and stops when this actor stops or restarts.
      *
      * @param name 1 to 255 characters; must not contain {@code /} or start with {@code $}
      * @throws IllegalArgumentException if the name is invalid or belongs to a child of another class, if a
@@ -110,9 +110,7 @@ public interface ActorContext<R extends ActorRef> {
      *
      * @throws IllegalStateException if the actor is not durable
      */
-    default void erase() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure");
-    }
+    void erase();
 
     /**
      * Returns a fencing token, with which an external system such as a database can reject writes from a previous owner
@@ -179,9 +177,9 @@ public interface ActorContext<R extends ActorRef> {
      * receiver processes it exactly once, and any other receiver at least once. Deliveries to one receiver are handled
      * in order, so a delivery that keeps failing delays the later ones.
      *
-     * <p>A failed attempt is retried with exponential backoff until it succeeds. Without {@code -Acasty.defaults=2} or
-     * later, a durable receiver gets three attempts, after which the message stays in the sender's state as a
-     * {@linkplain SystemEvent.DeadLetter dead letter}. {@link dev.casty.annotation.Retry} overrides both defaults.
+     * <p>A failed attempt is retried with exponential backoff until it succeeds. {@link dev.casty.annotation.Retry}
+     * can limit the attempts, after which the message stays in the sender's state as a
+     * {@linkplain SystemEvent.DeadLetter dead letter}.
      *
      * <p>If a non-durable receiver returns a message that this actor accepts, directly or as a {@code CompletionStage},
      * this actor handles it exactly once, ahead of its mailbox. Use this to call an external system; see
@@ -189,16 +187,13 @@ public interface ActorContext<R extends ActorRef> {
      *
      * <p>An actor takes no messages while it has more than 10,000 pending deliveries, or more than 16 MiB of them. If
      * none of them completes for a second, it processes the messages that are then in its mailbox, so that actors that
-     * deliver to each other can't deadlock. With {@code -Acasty.defaults=2} or later, {@code send} throws a
-     * {@link MailboxFullException} once the backlog behind a failing delivery takes a sixteenth of the heap.
+     * deliver to each other can't deadlock. {@code send} throws a {@link MailboxFullException} once the backlog behind
+     * a failing delivery takes a sixteenth of the heap.
      *
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
      */
-    default <C extends ActorRef> C deliverTo(C receiver) {
-        throw new UnsupportedOperationException(
-                "deliverTo is not supported by " + getClass().getName());
-    }
+    <C extends ActorRef> C deliverTo(C receiver);
 
     /**
      * Like {@link #deliverTo}, for a message that undoes an earlier step and therefore must never be given up:
@@ -215,10 +210,7 @@ public interface ActorContext<R extends ActorRef> {
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
      */
-    default <C extends ActorRef> C compensate(C receiver) {
-        throw new UnsupportedOperationException(
-                "compensate is not supported by " + getClass().getName());
-    }
+    <C extends ActorRef> C compensate(C receiver);
 
     /**
      * Like {@link #deliverTo}, but never creates the receiver, so a mistyped key leaves no actor behind. If the
@@ -229,10 +221,7 @@ public interface ActorContext<R extends ActorRef> {
      * @throws IllegalStateException if this actor is not durable
      * @throws IllegalArgumentException if the receiver is not a durable keyed actor
      */
-    default <C extends ActorRef> C deliverToExisting(C receiver) {
-        throw new UnsupportedOperationException(
-                "deliverToExisting is not supported by " + getClass().getName());
-    }
+    <C extends ActorRef> C deliverToExisting(C receiver);
 
     /** Like {@link #deliverTo}, for a generated union. Each member is a separate receiver. */
     default <U extends GeneratedUnion> U deliverToUnion(U union) {
@@ -252,9 +241,7 @@ public interface ActorContext<R extends ActorRef> {
      *
      * @throws IllegalStateException if no message is being handled
      */
-    default Optional<String> deliveryId() {
-        return Optional.empty();
-    }
+    Optional<String> deliveryId();
 
     /**
      * Returns the id of the current message if it was sent with {@code once}, and an empty optional otherwise. For
@@ -264,28 +251,22 @@ public interface ActorContext<R extends ActorRef> {
      *
      * @throws IllegalStateException if no message is being handled
      */
-    default Optional<String> requestId() {
-        return Optional.empty();
-    }
+    Optional<String> requestId();
 
     /**
      * In an {@code @OnResult} method, returns the exception behind a {@link Result.Refused}, with its fields and
-     * causes. It is empty for any other result or message, if the exception is not serializable, and if the call was
-     * handled by a release of Casty that stores only the reason.
+     * causes. It is empty for any other result or message, if the exception is not serializable, and if the stored
+     * reply has only the reason.
      *
      * @throws IllegalStateException if no message is being handled
      */
-    default Optional<Throwable> refusal() {
-        return Optional.empty();
-    }
+    Optional<Throwable> refusal();
 
     /**
      * Returns the number of this actor's calls whose results it has yet to handle, not counting the result that it is
      * handling now. It is zero in the {@code @OnResult} method for the last of many calls.
      */
-    default int openCalls() {
-        return 0;
-    }
+    int openCalls();
 
     /**
      * Cancels the reminder that was set under this name with {@code remind} or {@code remindEvery}. The cancellation is
@@ -294,10 +275,7 @@ public interface ActorContext<R extends ActorRef> {
      * @return whether such a reminder was set
      * @throws IllegalStateException if the actor is not durable
      */
-    default boolean cancelReminder(String name) {
-        throw new UnsupportedOperationException(
-                "reminders are not supported by " + getClass().getName());
-    }
+    boolean cancelReminder(String name);
 
     /**
      * Returns whether a reminder with this name is set. A one-shot reminder is no longer set while its own handler
@@ -305,18 +283,14 @@ public interface ActorContext<R extends ActorRef> {
      *
      * @throws IllegalStateException if the actor is not durable
      */
-    default boolean hasReminder(String name) {
-        return false;
-    }
+    boolean hasReminder(String name);
 
     /**
      * Returns the scheduled time of the current message if it comes from a reminder, and an empty optional otherwise.
      *
      * @throws IllegalStateException if no message is being handled
      */
-    default Optional<Instant> reminderTime() {
-        return Optional.empty();
-    }
+    Optional<Instant> reminderTime();
 
     /**
      * Collapses the missed ticks of a repeating reminder into the current one. Call it in the reminder's handler; the
@@ -325,9 +299,7 @@ public interface ActorContext<R extends ActorRef> {
      * @return the number of skipped ticks; 0 if the current message does not come from a repeating reminder
      * @throws IllegalStateException if no message is being handled
      */
-    default long skipMissedTicks() {
-        return 0;
-    }
+    long skipMissedTicks();
 
     /** Cancels the timeout that was set with {@code receiveTimeout}. */
     void cancelReceiveTimeout();
@@ -335,9 +307,8 @@ public interface ActorContext<R extends ActorRef> {
     /**
      * Runs a callback on this actor when {@code stage} completes. The actor handles other messages in the meantime. It
      * then calls {@code done} with its own ref and the result, or {@code failed} with its own ref and the exception.
-     * The callback runs on the actor's thread like a handler, and the actor fails if it throws. With
-     * {@code -Acasty.defaults=2} or later, rolling a durable handler back also cancels its callbacks, except that those
-     * of an ask which has already been sent may still run.
+     * The callback runs on the actor's thread like a handler, and the actor fails if it throws. Rolling a durable
+     * handler back also cancels its callbacks, except that those of an ask which has already been sent may still run.
      *
      * <p>A shutdown doesn't wait for the stage. It drops the callback, and logs that.
      *
@@ -367,15 +338,12 @@ public interface ActorContext<R extends ActorRef> {
      *
      * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped.
      *
-     * <p>With {@code -Acasty.defaults=2} or later, a durable actor is rolled back when the handler returns, as if it
-     * had thrown a refusal, and the dead letter of an effect is kept. Any other actor keeps the handler's changes.
+     * <p>A durable actor is rolled back when the handler returns, as if it had thrown a refusal, and the dead letter
+     * of an effect is kept. Any other actor keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */
-    default void refuse(Throwable cause) {
-        throw new UnsupportedOperationException(
-                "refuse is not supported by " + getClass().getName());
-    }
+    void refuse(Throwable cause);
 
     /** Pops the current behavior off the stack and returns to the previous one. Does nothing in the base behavior. */
     void unbecome();

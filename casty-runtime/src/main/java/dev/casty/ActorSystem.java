@@ -87,9 +87,7 @@ public interface ActorSystem extends AutoCloseable {
     }
 
     /** Like {@link #transaction(ActorRef...)}, for a number of participants that is known only at run time. */
-    default TransactionBuilder transaction(Collection<? extends ActorRef> participants) {
-        throw new UnsupportedOperationException(this + " does not support transactions");
-    }
+    TransactionBuilder transaction(Collection<? extends ActorRef> participants);
 
     /** Returns this system's event stream. */
     Events events();
@@ -98,15 +96,13 @@ public interface ActorSystem extends AutoCloseable {
      * Starts reminders and redelivery in a system that was built with {@link Builder#holdBackgroundWork}. Call it when
      * the application has spawned the actors that this work depends on. Does not block; further calls do nothing.
      */
-    default void startBackgroundWork() {}
+    void startBackgroundWork();
 
     /**
      * Returns the system's wall clock. Actors should use it instead of {@code Instant.now()}, because it follows
      * virtual time in a simulation.
      */
-    default InstantSource clock() {
-        return InstantSource.system();
-    }
+    InstantSource clock();
 
     /**
      * Registers a listener for this system's events. If it implements {@link dev.casty.telemetry.MessageListener}, it
@@ -117,9 +113,7 @@ public interface ActorSystem extends AutoCloseable {
      *
      * @return a handle that unregisters the listener
      */
-    default Cancellable listen(SystemListener listener) {
-        throw new UnsupportedOperationException(this + " does not support listeners");
-    }
+    Cancellable listen(SystemListener listener);
 
     /**
      * Returns a snapshot of this system's metrics.
@@ -128,35 +122,19 @@ public interface ActorSystem extends AutoCloseable {
      * actor, which takes a few milliseconds per 100,000 actors. Handled messages are counted only while a
      * {@link dev.casty.telemetry.MessageListener} is registered.
      */
-    default List<Figure> figures() {
-        return List.of();
-    }
+    List<Figure> figures();
 
     /**
      * Returns the system's current readiness and liveness, with the reasons for any problem. Does not block, is cheap
      * enough for frequent probes, and also works after the system has been closed.
      */
-    default Health health() {
-        return Health.GOOD;
-    }
+    Health health();
 
-    /**
-     * Returns an inspector for this system's actors, running handlers and state. Does not block.
-     *
-     * @throws UnsupportedOperationException if this system is not implemented by Casty
-     */
-    default Inspector inspector() {
-        throw new UnsupportedOperationException(this + " does not support inspection");
-    }
+    /** Returns an inspector for this system's actors, running handlers and state. Does not block. */
+    Inspector inspector();
 
-    /**
-     * Returns the projections of this system's event log. Does not block.
-     *
-     * @throws UnsupportedOperationException if this system is not implemented by Casty
-     */
-    default Projections projections() {
-        throw new UnsupportedOperationException(this + " does not support projections");
-    }
+    /** Returns the projections of this system's event log. Does not block. */
+    Projections projections();
 
     /**
      * Shuts the system down gracefully, and blocks until it has stopped. The actors first handle the messages that are

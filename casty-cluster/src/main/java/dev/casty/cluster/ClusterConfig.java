@@ -25,102 +25,13 @@ import org.jspecify.annotations.Nullable;
  * The immutable configuration of a cluster node. Start from the preset {@link #local}, {@link #lan} or {@link #wan},
  * and override individual settings. The defaults below are those of {@code lan}.
  *
- * @param clusterId the name of the cluster; {@code "casty"} by default. Nodes of another cluster are rejected. Two
- *     clusters on one network need different names, or a wrong seed would merge them. A shared journal records the id,
- *     and rejects nodes with a different id; see {@link ClusterSystem#renameCluster}
- * @param bindHost the local address that the node listens on; {@code "127.0.0.1"} by default
- * @param advertisedHost the host that peers connect to, if it differs from {@code bindHost}, as behind a NAT or in a
- *     container. If the node binds to {@code "0.0.0.0"}, it defaults to the address that reaches the shared journal,
- *     and is required if there is none
- * @param port the port that the node listens on; 7100 by default. With 0, the operating system chooses a port, so the
- *     node can't be named in a seed list in advance
- * @param seeds the nodes to contact in order to join, preferably the same few on all nodes. Any member can admit the
- *     node. If no seed is running, a node that is one of its own seeds starts the cluster, and the others join it. A
- *     node without seeds also starts a cluster. Host names are resolved on every attempt, and may resolve to several
- *     nodes. With an {@code authority} or a shared journal, nodes also discover each other there, and need no seeds
- * @param joinTimeout how long the node waits for a seed to admit it; 30 s by default. A node that is itself a seed
- *     continues alone if the other seeds don't respond within this time, or after 6 protocol periods if they refuse
- *     connections. If the timeout is too short, nodes that start together fail or form separate clusters
- * @param journal the journal that stores the state of durable actors, or null if there are no durable actors. If it is
- *     a {@link dev.casty.journal.SharedJournal}, all nodes must use the same journal
- * @param askTimeout the timeout of asks that don't specify one; 5 s by default
- * @param protocolPeriod the interval between the failure detector's probes; 1 s by default. A shorter period detects
- *     failures sooner, but causes more traffic
- * @param pingTimeout how long the node waits for the reply to a probe before it asks other nodes to probe indirectly;
- *     500 ms by default. Must be shorter than {@code protocolPeriod}. It should exceed the round-trip time and garbage
- *     collection pauses, to avoid needless indirect probes
- * @param fanout the number of nodes that are asked to probe indirectly, and the number that are notified of a new
- *     actor; 1 to 16, 3 by default. A higher value tolerates more message loss, but causes more traffic
- * @param suspicionMultiplier scales the suspicion timeout; 1 to 100, 5 by default. A suspect has this many protocol
- *     periods, times the logarithm of the cluster size, to refute the suspicion. If the value is too low, paused nodes
- *     are declared dead; if it is too high, the actors of a dead node are unavailable for longer
- * @param forgetAfter how long the cluster keeps trying to contact a dead node, so that a partition heals automatically;
- *     24 h by default. The two sides of a longer partition stay separate until they are given seeds again
- * @param maxMessageBytes the maximum size of a message between nodes, in bytes; 1 KiB to 64 MiB, 4 MiB by default. Must
- *     be the same on all nodes. It doesn't limit replicated states, unless a node runs Preview 5 or earlier. Large
- *     messages delay the messages queued after them
- * @param founders the voting members, which decide by majority which node owns replicated state. List one to five, in
- *     the same order on all nodes, each by any name that resolves to that node only. Defaults to the first five
- *     {@code seeds}, if there are at least two. Without founders, actors can't use {@code QUORUM} or {@code ALL}; a
- *     development node, which has neither TLS nor seeds, runs such actors with {@code ONE}. Three founders tolerate one
- *     failure, and five tolerate two. Each founder needs a journal, and all must be present when the cluster first
- *     starts. After that, other nodes with journals replace founders that are lost. Ignored if there is an
- *     {@code authority} or a shared journal
- * @param lease how long a node keeps ownership of its actors without renewing its lease with the founders; 3 s by
- *     default. Failover takes roughly this long, plus the time to detect the failure. A shorter lease speeds up
- *     failover, but a node that pauses for longer than the lease, for example during garbage collection, loses its
- *     actors
- * @param quorumTimeout how long a write waits for replicas before the ask fails with a
- *     {@link QuorumUnavailableException}; 4 s by default. If it is longer than {@code askTimeout}, the ask times out
- *     first; if it is too short, callers see errors during a failover
- * @param replaceAfter how long a replica or founder may be unreachable before another node replaces it; 60 s by
- *     default. If it is too short, state is copied on every restart; if it is too long, a second failure may leave no
- *     quorum
- * @param tls the files that nodes use to authenticate each other, or null. Without them, TLS is off on the loopback
- *     address and with {@code insecure}. On any other address the node needs a shared journal: it then generates a key
- *     pair, and accepts the peers whose identities are published in that journal
- * @param insecure whether the node may run without TLS on an address other than loopback. Anyone who can reach the port
- *     can then join the cluster, and read and modify all data
- * @param advertisedPort the port that peers connect to; 0 by default, which means the same as {@code port}
- * @param leaveTimeout how long a closing node waits for its actors to finish work in progress; 15 s by default. If it
- *     is too short, work is aborted; if it is too long, a hung handler delays every restart. The grace period before
- *     the process is killed, 30 s in Kubernetes, should be 15 s longer than this timeout
- * @param authority the coordination store in which the nodes agree on actor ownership. Must be the same for all nodes.
- *     Null by default, in which case the {@code journal} takes this role if it is shared, and the {@code founders}
- *     otherwise. The node does not close it
- * @param provisions the bindings for the {@code @Provided} parameters of actor constructors; empty by default. An actor
- *     uses the bindings of the node that hosts it, so all nodes must provide the same types
  * @since 0.1.0
  */
-public record ClusterConfig(
-        String clusterId,
-        String bindHost,
-        @Nullable String advertisedHost,
-        int port,
-        List<NodeAddress> seeds,
-        Duration joinTimeout,
-        @Nullable Journal journal,
-        Duration askTimeout,
-        Duration protocolPeriod,
-        Duration pingTimeout,
-        int fanout,
-        int suspicionMultiplier,
-        Duration forgetAfter,
-        int maxMessageBytes,
-        List<NodeAddress> founders,
-        Duration lease,
-        Duration quorumTimeout,
-        Duration replaceAfter,
-        @Nullable ClusterTls tls,
-        boolean insecure,
-        int advertisedPort,
-        Duration leaveTimeout,
-        @Nullable Authority authority,
-        Provisions provisions) {
+public final class ClusterConfig {
     /** The maximum number of founders. */
     public static final int MAX_FOUNDERS = 5;
 
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(15);
+    private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_FANOUT = 16;
     private static final int MAX_MULTIPLIER = 100;
     private static final int MAX_ROLES = 100;
@@ -128,153 +39,285 @@ public record ClusterConfig(
     private static final int MIN_MESSAGE_BYTES = 1024;
     private static final int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
 
-    /**
-     * Creates a configuration from all of its components.
-     *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}.
-     */
-    @Deprecated(since = "0.1.0")
-    public ClusterConfig {
-        if (Objects.requireNonNull(clusterId, "clusterId").isBlank()) {
+    private final String clusterId;
+    private final String bindHost;
+    private final @Nullable String advertisedHost;
+    private final int port;
+    private final List<NodeAddress> seeds;
+    private final Duration joinTimeout;
+    private final @Nullable Journal journal;
+    private final Duration askTimeout;
+    private final Duration protocolPeriod;
+    private final Duration pingTimeout;
+    private final int fanout;
+    private final int suspicionMultiplier;
+    private final Duration forgetAfter;
+    private final int maxMessageBytes;
+    private final List<NodeAddress> founders;
+    private final Duration lease;
+    private final Duration quorumTimeout;
+    private final Duration replaceAfter;
+    private final @Nullable ClusterTls tls;
+    private final boolean insecure;
+    private final int advertisedPort;
+    private final Duration leaveTimeout;
+    private final @Nullable Authority authority;
+    private final Provisions provisions;
+    private final int workers;
+    private final Duration shutdownTimeout;
+    private final OptionalLong memoryBudget;
+    private final ClusterScope keyedScope;
+    private final @Nullable String zone;
+    private final List<LimitOverride> limits;
+    private final Set<String> roles;
+    private final Map<String, Cron> schedules;
+    private final Map<String, Integer> poolSizes;
+
+    private ClusterConfig(Builder builder) {
+        clusterId = builder.clusterId;
+        bindHost = builder.bindHost;
+        advertisedHost = builder.advertisedHost;
+        port = builder.port;
+        seeds = builder.seeds;
+        joinTimeout = positive("joinTimeout", builder.joinTimeout);
+        journal = builder.journal;
+        askTimeout = positive("askTimeout", builder.askTimeout);
+        protocolPeriod = positive("protocolPeriod", builder.protocolPeriod);
+        pingTimeout = positive("pingTimeout", builder.pingTimeout);
+        fanout = between("fanout", builder.fanout, 1, MAX_FANOUT);
+        suspicionMultiplier = between("suspicionMultiplier", builder.suspicionMultiplier, 1, MAX_MULTIPLIER);
+        forgetAfter = positive("forgetAfter", builder.forgetAfter);
+        maxMessageBytes = between("maxMessageBytes", builder.maxMessageBytes, MIN_MESSAGE_BYTES, MAX_MESSAGE_BYTES);
+        founders = builder.founders;
+        lease = positive("lease", builder.lease);
+        quorumTimeout = positive("quorumTimeout", builder.quorumTimeout);
+        replaceAfter = positive("replaceAfter", builder.replaceAfter);
+        tls = builder.tls;
+        insecure = builder.insecure;
+        advertisedPort = builder.advertisedPort;
+        leaveTimeout = positive("leaveTimeout", builder.leaveTimeout);
+        authority = builder.authority;
+        provisions = builder.provisions;
+        workers = builder.workers;
+        shutdownTimeout = builder.shutdownTimeout;
+        memoryBudget = builder.memoryBudget;
+        keyedScope = builder.keyedScope;
+        zone = builder.zone;
+        limits = List.copyOf(builder.limits.values());
+        roles = builder.roles;
+        schedules = Collections.unmodifiableMap(new TreeMap<>(builder.schedules));
+        poolSizes = Collections.unmodifiableMap(new TreeMap<>(builder.poolSizes));
+
+        if (clusterId.isBlank()) {
             throw new IllegalArgumentException("clusterId must not be blank");
         }
-        seeds = List.copyOf(seeds);
-        positive("joinTimeout", joinTimeout);
-        positive("askTimeout", askTimeout);
-        positive("protocolPeriod", protocolPeriod);
-        positive("pingTimeout", pingTimeout);
-        positive("forgetAfter", forgetAfter);
         if (pingTimeout.compareTo(protocolPeriod) >= 0) {
             throw new IllegalArgumentException(
                     "pingTimeout must be shorter than protocolPeriod, to leave time for indirect probes, but they were "
                             + pingTimeout + " and " + protocolPeriod);
         }
-        between("fanout", fanout, 1, MAX_FANOUT);
-        between("suspicionMultiplier", suspicionMultiplier, 1, MAX_MULTIPLIER);
-        between("maxMessageBytes", maxMessageBytes, MIN_MESSAGE_BYTES, MAX_MESSAGE_BYTES);
-        positive("lease", lease);
-        positive("quorumTimeout", quorumTimeout);
-        positive("replaceAfter", replaceAfter);
-        positive("leaveTimeout", leaveTimeout);
-        Objects.requireNonNull(provisions, "provisions");
-        founders = List.copyOf(founders);
         checkFounders(founders, addressOf(bindHost, port, advertisedHost, advertisedPort), journal);
     }
 
     /**
-     * Creates a configuration that advertises the port it listens on, and has the default {@link #leaveTimeout}.
-     *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}.
+     * Returns the name of the cluster; {@code "casty"} by default. Nodes of another cluster are rejected. Two clusters
+     * on one network need different names, or a wrong seed would merge them. A shared journal records the id, and
+     * rejects nodes with a different id; see {@link ClusterSystem#renameCluster}.
      */
-    @Deprecated(since = "0.1.0")
-    @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
-    public ClusterConfig(
-            String clusterId,
-            String bindHost,
-            @Nullable String advertisedHost,
-            int port,
-            List<NodeAddress> seeds,
-            Duration joinTimeout,
-            @Nullable Journal journal,
-            Duration askTimeout,
-            Duration protocolPeriod,
-            Duration pingTimeout,
-            int fanout,
-            int suspicionMultiplier,
-            Duration forgetAfter,
-            int maxMessageBytes,
-            List<NodeAddress> founders,
-            Duration lease,
-            Duration quorumTimeout,
-            Duration replaceAfter,
-            @Nullable ClusterTls tls,
-            boolean insecure) {
-        this(
-                clusterId,
-                bindHost,
-                advertisedHost,
-                port,
-                seeds,
-                joinTimeout,
-                journal,
-                askTimeout,
-                protocolPeriod,
-                pingTimeout,
-                fanout,
-                suspicionMultiplier,
-                forgetAfter,
-                maxMessageBytes,
-                founders,
-                lease,
-                quorumTimeout,
-                replaceAfter,
-                tls,
-                insecure,
-                0,
-                LEAVE_TIMEOUT);
+    public String clusterId() {
+        return clusterId;
+    }
+
+    /** Returns the local address that the node listens on; {@code "127.0.0.1"} by default. */
+    public String bindHost() {
+        return bindHost;
     }
 
     /**
-     * Creates a configuration without an explicit {@link #authority} and without dependency bindings.
-     *
-     * @deprecated Use the builder of a preset, such as {@link #lan()}.
+     * Returns the host that peers connect to, if it differs from {@code bindHost}, as behind a NAT or in a container.
+     * If the node binds to {@code "0.0.0.0"}, it defaults to the address that reaches the shared journal, and is
+     * required if there is none.
      */
-    @Deprecated(since = "0.1.0")
-    @SuppressWarnings("InlineMeSuggester") // the replacement is the builder, not the other constructor
-    public ClusterConfig(
-            String clusterId,
-            String bindHost,
-            @Nullable String advertisedHost,
-            int port,
-            List<NodeAddress> seeds,
-            Duration joinTimeout,
-            @Nullable Journal journal,
-            Duration askTimeout,
-            Duration protocolPeriod,
-            Duration pingTimeout,
-            int fanout,
-            int suspicionMultiplier,
-            Duration forgetAfter,
-            int maxMessageBytes,
-            List<NodeAddress> founders,
-            Duration lease,
-            Duration quorumTimeout,
-            Duration replaceAfter,
-            @Nullable ClusterTls tls,
-            boolean insecure,
-            int advertisedPort,
-            Duration leaveTimeout) {
-        this(
-                clusterId,
-                bindHost,
-                advertisedHost,
-                port,
-                seeds,
-                joinTimeout,
-                journal,
-                askTimeout,
-                protocolPeriod,
-                pingTimeout,
-                fanout,
-                suspicionMultiplier,
-                forgetAfter,
-                maxMessageBytes,
-                founders,
-                lease,
-                quorumTimeout,
-                replaceAfter,
-                tls,
-                insecure,
-                advertisedPort,
-                leaveTimeout,
-                null,
-                Provisions.none());
+    public @Nullable String advertisedHost() {
+        return advertisedHost;
     }
 
-    private static NodeAddress addressOf(
-            String bindHost, int port, @Nullable String advertisedHost, int advertisedPort) {
-        return new NodeAddress(
-                advertisedHost == null ? bindHost : advertisedHost, advertisedPort == 0 ? port : advertisedPort);
+    /**
+     * Returns the port that the node listens on; 7100 by default. With 0, the operating system chooses a port, so the
+     * node can't be named in a seed list in advance.
+     */
+    public int port() {
+        return port;
+    }
+
+    /**
+     * Returns the nodes to contact in order to join, preferably the same few on all nodes. Any member can admit the
+     * node. If no seed is running, a node that is one of its own seeds starts the cluster, and the others join it. A
+     * node without seeds also starts a cluster. Host names are resolved on every attempt, and may resolve to several
+     * nodes. With an {@code authority} or a shared journal, nodes also discover each other there, and need no seeds.
+     */
+    public List<NodeAddress> seeds() {
+        return seeds;
+    }
+
+    /**
+     * Returns how long the node waits for a seed to admit it; 30 s by default. A node that is itself a seed continues
+     * alone if the other seeds don't respond within this time, or after 6 protocol periods if they refuse connections.
+     * If the timeout is too short, nodes that start together fail or form separate clusters.
+     */
+    public Duration joinTimeout() {
+        return joinTimeout;
+    }
+
+    /**
+     * Returns the journal that stores the state of durable actors, or null if there are no durable actors. If it is a
+     * {@link dev.casty.journal.SharedJournal}, all nodes must use the same journal.
+     */
+    public @Nullable Journal journal() {
+        return journal;
+    }
+
+    /** Returns the timeout of asks that don't specify one; 5 s by default. */
+    public Duration askTimeout() {
+        return askTimeout;
+    }
+
+    /**
+     * Returns the interval between the failure detector's probes; 1 s by default. A shorter period detects failures
+     * sooner, but causes more traffic.
+     */
+    public Duration protocolPeriod() {
+        return protocolPeriod;
+    }
+
+    /**
+     * Returns how long the node waits for the reply to a probe before it asks other nodes to probe indirectly; 500 ms
+     * by default. Must be shorter than {@code protocolPeriod}. It should exceed the round-trip time and garbage
+     * collection pauses, to avoid needless indirect probes.
+     */
+    public Duration pingTimeout() {
+        return pingTimeout;
+    }
+
+    /**
+     * Returns the number of nodes that are asked to probe indirectly, and the number that are notified of a new actor;
+     * 1 to 16, 3 by default. A higher value tolerates more message loss, but causes more traffic.
+     */
+    public int fanout() {
+        return fanout;
+    }
+
+    /**
+     * Returns the factor that scales the suspicion timeout; 1 to 100, 5 by default. A suspect has this many protocol
+     * periods, times the logarithm of the cluster size, to refute the suspicion. If the value is too low, paused nodes
+     * are declared dead; if it is too high, the actors of a dead node are unavailable for longer.
+     */
+    public int suspicionMultiplier() {
+        return suspicionMultiplier;
+    }
+
+    /**
+     * Returns how long the cluster keeps trying to contact a dead node, so that a partition heals automatically; 24 h
+     * by default. The two sides of a longer partition stay separate until they are given seeds again.
+     */
+    public Duration forgetAfter() {
+        return forgetAfter;
+    }
+
+    /**
+     * Returns the maximum size of a message between nodes, in bytes; 1 KiB to 64 MiB, 4 MiB by default. Must be the
+     * same on all nodes. It doesn't limit replicated states. Large messages delay the messages queued after them.
+     */
+    public int maxMessageBytes() {
+        return maxMessageBytes;
+    }
+
+    /**
+     * Returns the voting members, which decide by majority which node owns replicated state. List one to five, in the
+     * same order on all nodes, each by any name that resolves to that node only. Defaults to the first five
+     * {@code seeds}, if there are at least two. Without founders, actors can't use {@code QUORUM} or {@code ALL}; a
+     * development node, which has neither TLS nor seeds, runs such actors with {@code ONE}. Three founders tolerate one
+     * failure, and five tolerate two. Each founder needs a journal, and all must be present when the cluster first
+     * starts. After that, other nodes with journals replace founders that are lost. Ignored if there is an
+     * {@code authority} or a shared journal.
+     */
+    public List<NodeAddress> founders() {
+        return founders;
+    }
+
+    /**
+     * Returns how long a node keeps ownership of its actors without renewing its lease with the founders; 3 s by
+     * default. Failover takes roughly this long, plus the time to detect the failure. A shorter lease speeds up
+     * failover, but a node that pauses for longer than the lease, for example during garbage collection, loses its
+     * actors.
+     */
+    public Duration lease() {
+        return lease;
+    }
+
+    /**
+     * Returns how long a write waits for replicas before the ask fails with a {@link QuorumUnavailableException}; 4 s
+     * by default. If it is longer than {@code askTimeout}, the ask times out first; if it is too short, callers see
+     * errors during a failover.
+     */
+    public Duration quorumTimeout() {
+        return quorumTimeout;
+    }
+
+    /**
+     * Returns how long a replica or founder may be unreachable before another node replaces it; 60 s by default. If it
+     * is too short, state is copied on every restart; if it is too long, a second failure may leave no quorum.
+     */
+    public Duration replaceAfter() {
+        return replaceAfter;
+    }
+
+    /**
+     * Returns the files that nodes use to authenticate each other, or null. Without them, TLS is off on the loopback
+     * address and with {@code insecure}. On any other address the node needs a shared journal: it then generates a key
+     * pair, and accepts the peers whose identities are published in that journal.
+     */
+    public @Nullable ClusterTls tls() {
+        return tls;
+    }
+
+    /**
+     * Returns whether the node may run without TLS on an address other than loopback. Anyone who can reach the port can
+     * then join the cluster, and read and modify all data.
+     */
+    public boolean insecure() {
+        return insecure;
+    }
+
+    /** Returns the port that peers connect to; 0 by default, which means the same as {@code port}. */
+    public int advertisedPort() {
+        return advertisedPort;
+    }
+
+    /**
+     * Returns how long a closing node waits for its actors to finish work in progress; 15 s by default. If it is too
+     * short, work is aborted; if it is too long, a hung handler delays every restart. The grace period before the
+     * process is killed, 30 s in Kubernetes, should be 15 s longer than this timeout.
+     */
+    public Duration leaveTimeout() {
+        return leaveTimeout;
+    }
+
+    /**
+     * Returns the coordination store in which the nodes agree on actor ownership. Must be the same for all nodes. Null
+     * by default, in which case the {@code journal} takes this role if it is shared, and the {@code founders}
+     * otherwise. The node does not close it.
+     */
+    public @Nullable Authority authority() {
+        return authority;
+    }
+
+    /**
+     * Returns the bindings for the {@code @Provided} parameters of actor constructors; empty by default. An actor uses
+     * the bindings of the node that hosts it, so all nodes must provide the same types.
+     */
+    public Provisions provisions() {
+        return provisions;
     }
 
     /** Returns the address that peers connect to. Its port is 0 if the operating system chooses the port. */
@@ -287,7 +330,7 @@ public record ClusterConfig(
      * {@link dev.casty.ActorSystem.Builder#workers}.
      */
     public int workers() {
-        return ExtraSettings.of(provisions).workers();
+        return workers;
     }
 
     /**
@@ -295,7 +338,7 @@ public record ClusterConfig(
      * {@link dev.casty.ActorSystem.Builder#shutdownTimeout}.
      */
     public Duration shutdownTimeout() {
-        return ExtraSettings.of(provisions).shutdownTimeout();
+        return shutdownTimeout;
     }
 
     /**
@@ -303,7 +346,7 @@ public record ClusterConfig(
      * stands for a share of the heap. See {@link dev.casty.ActorSystem.Builder#memoryBudget}.
      */
     public OptionalLong memoryBudget() {
-        return ExtraSettings.of(provisions).memoryBudget();
+        return memoryBudget;
     }
 
     /**
@@ -311,7 +354,7 @@ public record ClusterConfig(
      * stored under their scope, so it must be the same on all nodes and must not change. A shared journal ignores it.
      */
     public ClusterScope keyedScope() {
-        return ExtraSettings.of(provisions).keyedScope();
+        return keyedScope;
     }
 
     /**
@@ -321,7 +364,7 @@ public record ClusterConfig(
      * count as one more zone. A shared journal has no replicas, so it ignores zones.
      */
     public Optional<String> zone() {
-        return Optional.of(ExtraSettings.of(provisions).zone()).filter(each -> !each.isEmpty());
+        return Optional.ofNullable(zone);
     }
 
     /**
@@ -329,7 +372,7 @@ public record ClusterConfig(
      * nodes.
      */
     public List<LimitOverride> limits() {
-        return ExtraSettings.of(provisions).limits();
+        return limits;
     }
 
     /**
@@ -339,17 +382,29 @@ public record ClusterConfig(
      * with {@code "main"}.
      */
     public Set<String> roles() {
-        return ExtraSettings.of(provisions).roles();
+        return roles;
     }
 
     /** Returns the overrides of schedules, by name. */
     public Map<String, Cron> schedules() {
-        return ExtraSettings.of(provisions).schedules();
+        return schedules;
     }
 
     /** Returns the overrides of the sizes of pools, by name. */
     public Map<String, Integer> poolSizes() {
-        return ExtraSettings.of(provisions).poolSizes();
+        return poolSizes;
+    }
+
+    @Override
+    public String toString() {
+        return "ClusterConfig[clusterId=" + clusterId + ", address=" + advertisedAddress() + ", seeds=" + seeds
+                + ", founders=" + founders + ", roles=" + roles + "]";
+    }
+
+    private static NodeAddress addressOf(
+            String bindHost, int port, @Nullable String advertisedHost, int advertisedPort) {
+        return new NodeAddress(
+                advertisedHost == null ? bindHost : advertisedHost, advertisedPort == 0 ? port : advertisedPort);
     }
 
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
@@ -364,17 +419,19 @@ public record ClusterConfig(
         }
     }
 
-    private static void positive(String name, Duration duration) {
+    private static Duration positive(String name, Duration duration) {
         if (!Objects.requireNonNull(duration, name).isPositive()) {
             throw new IllegalArgumentException(name + " must be positive, but was " + duration);
         }
+        return duration;
     }
 
-    private static void between(String name, int value, int least, int most) {
+    private static int between(String name, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(
                     name + " must be between " + least + " and " + most + ", but was " + value);
         }
+        return value;
     }
 
     /**
@@ -415,7 +472,7 @@ public record ClusterConfig(
     /** A builder that overrides the settings of a preset. Not thread-safe. */
     public static final class Builder {
         private String clusterId = "casty";
-        private String bindHost = "127.0.0.1";
+        private String bindHost = LOOPBACK;
         private @Nullable String advertisedHost;
         private int port = 7100;
         private List<NodeAddress> seeds = List.of();
@@ -435,15 +492,15 @@ public record ClusterConfig(
         private @Nullable ClusterTls tls;
         private boolean insecure;
         private int advertisedPort;
-        private Duration leaveTimeout = LEAVE_TIMEOUT;
+        private Duration leaveTimeout = Duration.ofSeconds(15);
         private @Nullable Authority authority;
         private Provisions provisions = Provisions.none();
-        private int workers = ExtraSettings.DEFAULTS.workers();
-        private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
-        private OptionalLong memoryBudget = ExtraSettings.DEFAULTS.memoryBudget();
-        private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
-        private String zone = ExtraSettings.DEFAULTS.zone();
-        private Set<String> roles = ExtraSettings.DEFAULTS.roles();
+        private int workers = SystemConfig.defaultWorkers();
+        private Duration shutdownTimeout = SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT;
+        private OptionalLong memoryBudget = OptionalLong.empty();
+        private ClusterScope keyedScope = ClusterScope.replicas(3);
+        private @Nullable String zone;
+        private Set<String> roles = Set.of(ActorType.MAIN_ROLE);
         private final Map<String, Cron> schedules = new TreeMap<>();
         private final Map<String, Integer> poolSizes = new TreeMap<>();
         private final Map<String, LimitOverride> limits = new TreeMap<>();
@@ -641,7 +698,7 @@ public record ClusterConfig(
 
         /**
          * See {@link ClusterConfig#roles}. A node without {@code "main"} must not be a founder, or have a journal of
-         * its own. Roles can be used once every node runs a version of Casty that has them.
+         * its own.
          *
          * @param changed 1 to 100 names, each of up to 63 letters, digits, dots, hyphens and underscores
          * @throws IllegalArgumentException for any other names
@@ -758,41 +815,28 @@ public record ClusterConfig(
             if (!roles.contains(ActorType.MAIN_ROLE)) {
                 checkStoresNothing();
             }
-            return new ClusterConfig(
-                    clusterId,
-                    bindHost,
-                    advertisedHost,
-                    port,
-                    seeds,
-                    joinTimeout,
-                    journal,
-                    askTimeout,
-                    protocolPeriod,
-                    pingTimeout,
-                    fanout,
-                    suspicionMultiplier,
-                    forgetAfter,
-                    maxMessageBytes,
-                    founders,
-                    lease,
-                    quorumTimeout,
-                    replaceAfter,
-                    tls,
-                    insecure,
-                    advertisedPort,
-                    leaveTimeout,
-                    authority,
-                    new ExtraSettings(
-                                    workers,
-                                    shutdownTimeout,
-                                    keyedScope,
-                                    List.copyOf(limits.values()),
-                                    memoryBudget,
-                                    zone,
-                                    roles,
-                                    Collections.unmodifiableMap(new TreeMap<>(schedules)),
-                                    Collections.unmodifiableMap(new TreeMap<>(poolSizes)))
-                            .addTo(provisions));
+            return new ClusterConfig(this);
+        }
+
+        /**
+         * Validates the settings, and then changes them to those of a single node on the loopback address, which has
+         * no contact with a cluster and uses the given journal. For the training runs of the Spring Boot starter.
+         *
+         * @hidden
+         */
+        @SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
+        public ClusterConfig buildIsolated(Journal replacement) {
+            build();
+            bindHost = LOOPBACK;
+            port = 0;
+            advertisedHost = null;
+            advertisedPort = 0;
+            seeds = List.of();
+            founders = List.of();
+            authority = null;
+            tls = null;
+            insecure = false;
+            return new ClusterConfig(journal(replacement));
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.casty.Health;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.sharedjournal.admission.ClusterRenaming;
 import dev.casty.journal.SharedJournal;
-import dev.casty.spi.ActorType;
 import dev.casty.telemetry.SystemListener;
 import java.util.List;
 import java.util.Set;
@@ -76,8 +75,8 @@ public interface ClusterSystem extends ActorSystem {
     }
 
     /**
-     * Returns whether a cluster with this {@linkplain ClusterConfig#clusterId id} has used a shared journal. A cluster of a release
-     * that recorded no id counts for every id. Blocks, and may be called while nodes are running.
+     * Returns whether a cluster with this {@linkplain ClusterConfig#clusterId id} has used a shared journal. A
+     * cluster that has recorded no id counts for every id. Blocks, and may be called while nodes are running.
      *
      * @throws dev.casty.journal.JournalException if the journal can't be opened or read
      */
@@ -113,9 +112,7 @@ public interface ClusterSystem extends ActorSystem {
      * Returns the {@linkplain ClusterConfig#roles roles} of a member. The result is empty for a client, and for a node
      * that is no member or has only just joined. Does not block.
      */
-    default Set<String> rolesOf(Member member) {
-        return members().contains(member) ? Set.of(ActorType.MAIN_ROLE) : Set.of();
-    }
+    Set<String> rolesOf(Member member);
 
     /**
      * Replaces all currently unreachable {@linkplain ClusterConfig#founders founders} (voting members) with other nodes
@@ -123,8 +120,8 @@ public interface ClusterSystem extends ActorSystem {
      * won't return. A replaced founder that does return is harmless, because it no longer votes. Blocks for at most 30
      * seconds, and is safe to retry.
      *
-     * @return whether all founders are now reachable. If false, too few other nodes have journals, the cluster contains
-     *     a node of an earlier version, or no majority of the founders responds
+     * @return whether all founders are now reachable. If false, too few other nodes have journals, or no majority of
+     *     the founders responds
      */
     boolean replaceFounders();
 
@@ -152,9 +149,7 @@ public interface ClusterSystem extends ActorSystem {
      * low on space. Returns immediately.
      */
     @Override
-    default Health health() {
-        return ActorSystem.super.health();
-    }
+    Health health();
 
     /**
      * Leaves the cluster gracefully and shuts the system down. Replicated actors finish their work in progress, for at
@@ -176,7 +171,5 @@ public interface ClusterSystem extends ActorSystem {
      *     before; or if the handover has not completed in time, in which case the node stays unready and continues it.
      *     Call this method again to wait longer, or {@link #close} to stop regardless
      */
-    default void closeSafely() {
-        close();
-    }
+    void closeSafely();
 }

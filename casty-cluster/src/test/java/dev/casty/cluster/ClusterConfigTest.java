@@ -68,18 +68,33 @@ class ClusterConfigTest {
     }
 
     @Test
-    void settingsThatAreNotRecordComponentsAreValidatedAndCoexistWithBindings() {
-        var config = ClusterConfig.lan()
-                .shutdownTimeout(Duration.ofSeconds(3))
-                .provide(String.class, "text")
-                .build();
+    void settingsAreIndependentOfBindings() {
+        var config = ClusterConfig.lan().shutdownTimeout(Duration.ofSeconds(3)).build();
 
         assertThat(config.shutdownTimeout()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(config.provisions().bound(String.class)).contains("text");
+        assertThat(config.provisions().isEmpty()).isTrue();
         assertThat(ClusterConfig.lan().build().shutdownTimeout()).isEqualTo(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void aConfigurationIsUnaffectedByLaterChangesToItsBuilder() {
+        var builder = ClusterConfig.lan().poolSize("scalers", 2);
+        var config = builder.build();
+
+        builder.poolSize("scalers", 3).port(1);
+
+        assertThat(config.poolSizes()).containsEntry("scalers", 2);
+        assertThat(config.port()).isEqualTo(7100);
+    }
+
+    @Test
+    void anInvalidSettingIsRejectedWithItsValue() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ClusterConfig.lan().workers(0))
                 .withMessage("workers must be between 1 and 1024, but was 0");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClusterConfig.lan().lease(Duration.ZERO).build())
+                .withMessage("lease must be positive, but was PT0S");
     }
 
     @Test

@@ -39,9 +39,7 @@ public interface Inspector {
     List<RunningHandler> handlers();
 
     /** Returns the deliveries, replies and reminders of this node's actors that are stuck, oldest first. */
-    default List<StuckEffect> stuckEffects() {
-        return List.of();
-    }
+    List<StuckEffect> stuckEffects();
 
     /**
      * Returns a durable actor's journal entries, starting at its latest snapshot. The result is empty if the system has
@@ -64,53 +62,35 @@ public interface Inspector {
     CompletableFuture<Optional<JournalSummary>> journal();
 
     /** Returns this node's view of the cluster, or an empty optional if the system is not a cluster node. */
-    default CompletableFuture<Optional<ClusterReport>> cluster() {
-        return CompletableFuture.completedFuture(Optional.empty());
-    }
+    CompletableFuture<Optional<ClusterReport>> cluster();
 
     /**
      * Returns the addresses of the nodes that this node has declared dead and that have not returned, with the
      * wall-clock time of that decision. It has the latest 100, and is empty if the system is not a cluster node.
      */
-    default Map<String, Instant> deadNodes() {
-        return Map.of();
-    }
+    Map<String, Instant> deadNodes();
 
     /** Returns a channel for requests to the other nodes, or an empty optional if the system is not a cluster node. */
-    default Optional<OtherNodes> others() {
-        return Optional.empty();
-    }
+    Optional<OtherNodes> others();
 
     /**
      * Returns the cluster-wide views of effects, stored actors and nodes, and the repairs. Unlike the other methods of
      * an inspector, these can change the system.
-     *
-     * @throws UnsupportedOperationException if this inspector is not one of Casty's own
      */
-    default Operations operations() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support operations");
-    }
+    Operations operations();
 
     /**
      * Returns the schedules that this system has started, sorted by name. One whose actor has yet to answer is missing.
      * Does not block.
      */
-    default List<ScheduleStatus> schedules() {
-        return List.of();
-    }
+    List<ScheduleStatus> schedules();
 
     /** Returns the pools that this system has used, sorted by name. Does not block. */
-    default List<PoolStatus> pools() {
-        return List.of();
-    }
+    List<PoolStatus> pools();
 
     /** Returns the roles of this cluster node, of which a client has none. Empty for a single process. */
-    default Optional<Set<String>> roles() {
-        return Optional.empty();
-    }
+    Optional<Set<String>> roles();
 
     /** Returns the zone that this cluster node has declared, if any. */
-    default Optional<String> zone() {
-        return Optional.empty();
-    }
+    Optional<String> zone();
 }

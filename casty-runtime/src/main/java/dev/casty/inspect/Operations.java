@@ -4,7 +4,6 @@ import dev.casty.backup.BackupResult;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -101,34 +100,28 @@ public interface Operations {
      *
      * @param path the actor's path, or the name of a keyed actor
      */
-    default CompletableFuture<RepairResult> erase(String path) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure");
-    }
+    CompletableFuture<RepairResult> erase(String path);
 
     /**
      * Removes superseded entries from the files of all file journals, by copying their live entries. Each journal also
      * does that an hour after it was opened, and then daily. PostgreSQL needs no scrub. The result counts the nodes,
      * and is {@linkplain RepairResult#isComplete complete} only if all replicas were up to date.
      */
-    default CompletableFuture<RepairResult> scrub() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support scrubbing");
-    }
+    CompletableFuture<RepairResult> scrub();
 
     /**
      * Backs up the file journal, or the file journals of all nodes, while the system runs. The backup is one consistent
      * cut that contains everything that was acknowledged before this call. Commits pause for less than a second. This
      * node collects all journals in a new subdirectory, and the other nodes write no files.
      *
-     * <p>The future fails with an {@link UnsupportedOperationException} if a node has another kind of journal or an
-     * earlier version of Casty, or if the cluster has an external authority. It fails with a
-     * {@link dev.casty.journal.JournalException} if too few nodes respond, or if the files can't be written. A backup
-     * that fails or whose future is canceled is deleted, and it is safe to retry.
+     * <p>The future fails with an {@link UnsupportedOperationException} if a node has another kind of journal, or if
+     * the cluster has an external authority. It fails with a {@link dev.casty.journal.JournalException} if too few
+     * nodes respond, or if the files can't be written. A backup that fails or whose future is canceled is deleted, and
+     * it is safe to retry.
      *
      * @param directory an existing directory on this node
      */
-    default CompletableFuture<BackupResult> backUp(Path directory) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support backups");
-    }
+    CompletableFuture<BackupResult> backUp(Path directory);
 
     /**
      * Counts the stored states of a class by version, and tries the migration of each outdated one without changing
@@ -140,9 +133,7 @@ public interface Operations {
      * @param progress receives the totals after each batch
      * @throws IllegalArgumentException if this program has no such durable class
      */
-    default CompletableFuture<MigrationResult> checkMigration(String actorType, Consumer<MigrationResult> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support migrations");
-    }
+    CompletableFuture<MigrationResult> checkMigration(String actorType, Consumer<MigrationResult> progress);
 
     /**
      * Like {@link #checkMigration}, but migrates the outdated states by activating their actors, in small batches and
@@ -150,14 +141,10 @@ public interface Operations {
      *
      * @throws IllegalStateException if the class has a {@code @Revert} method, so that its migration is not final
      */
-    default CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support migrations");
-    }
+    CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress);
 
     /** Counts the sagas at each step. This reads every saga's state, a page at a time, without activating any. */
-    default CompletableFuture<SagaOverview> sagas() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
-    }
+    CompletableFuture<SagaOverview> sagas();
 
     /**
      * Like {@link #sagas()}, but also reports each saga that
@@ -166,22 +153,17 @@ public interface Operations {
      * @param waiting is called for one saga at a time, in no particular order, before the future completes; it must not
      *     block
      */
-    default CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
-    }
+    CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting);
 
     /**
      * Sends a saga an operator's decision, and returns its status once that is durable. The future fails with an
      * {@link IllegalStateException} that has the reason if nothing was changed, because the saga has refused the
-     * decision or has not received it, as when its class or its node is from a release without {@link Resolve}. After
-     * any other failure, check the saga's status.
+     * decision or has not received it. After any other failure, check the saga's status.
      *
      * @param path the saga's name or path
      * @throws IllegalArgumentException if this program has no saga with such a name
      */
-    default CompletableFuture<SagaStatus> resolveSaga(String path, Resolve decision) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
-    }
+    CompletableFuture<SagaStatus> resolveSaga(String path, Resolve decision);
 
     /**
      * Retries a saga's failing effects at once, and continues it if one has been dropped.
@@ -189,9 +171,7 @@ public interface Operations {
      * @param path the saga's name or path
      * @throws IllegalArgumentException if this program has no saga with such a name
      */
-    default CompletableFuture<SagaStatus> resumeSaga(String path) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
-    }
+    CompletableFuture<SagaStatus> resumeSaga(String path);
 
     /**
      * Sends a saga a {@link dev.casty.saga.Cancel} message, or an {@link dev.casty.saga.Abort} if {@code givesUpStep}
@@ -199,21 +179,15 @@ public interface Operations {
      *
      * @throws IllegalArgumentException if this program has no saga with such a name
      */
-    default CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
-    }
+    CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep);
 
     /** Returns the current {@code @StateVersion} of each class that has one above 1, by class name. */
-    default SortedMap<String, Integer> stateVersions() {
-        return Collections.emptySortedMap();
-    }
+    SortedMap<String, Integer> stateVersions();
 
     /**
      * Returns an actor's logged events, newest first. The list is empty if the journal has no event log.
      *
      * @param before the id of the last event of the previous page, or 0 for the first page
      */
-    default CompletableFuture<List<LoggedEvent>> loggedEvents(String path, long before, int limit) {
-        return CompletableFuture.completedFuture(List.of());
-    }
+    CompletableFuture<List<LoggedEvent>> loggedEvents(String path, long before, int limit);
 }

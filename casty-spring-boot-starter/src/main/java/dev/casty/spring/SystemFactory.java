@@ -95,8 +95,8 @@ final class SystemFactory {
             settings.requireProvided();
         }
         all(ClusterCustomizer.class).forEach(each -> each.customize(settings));
-        var configured = settings.provide(new EmptyCollections()).build();
-        var config = TrainingRun.isActive() ? TrainingRun.isolate(configured) : configured;
+        settings.provide(new EmptyCollections());
+        var config = TrainingRun.isActive() ? TrainingRun.isolate(settings) : settings.build();
         journalDescription = describe(config.journal());
         return explainingUrl(() -> {
             evictor.claim(config.journal(), config);

@@ -189,8 +189,7 @@ class LifecycleTest {
                 .seeds("127.0.0.1:7001", "127.0.0.1:7002")
                 .founders("127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003")
                 .journal(FileJournal.at(Path.of("unused")))
-                .provide(String.class, "dependency")
-                .build();
+                .provide(String.class, "dependency");
 
         var isolated = TrainingRun.isolate(configured);
 
@@ -198,7 +197,7 @@ class LifecycleTest {
         assertThat(isolated.founders()).isEmpty();
         assertThat(isolated.port()).isZero();
         assertThat(isolated.journal()).isInstanceOf(MemoryJournal.class);
-        assertThat(isolated.provisions()).isSameAs(configured.provisions());
+        assertThat(isolated.provisions().bound(String.class)).contains("dependency");
     }
 
     @Test

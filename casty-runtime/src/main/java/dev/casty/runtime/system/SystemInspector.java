@@ -3,9 +3,11 @@ package dev.casty.runtime.system;
 import dev.casty.inspect.ActorPage;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorReport;
+import dev.casty.inspect.ClusterReport;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.inspect.Operations;
+import dev.casty.inspect.OtherNodes;
 import dev.casty.inspect.Phase;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
@@ -31,6 +33,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -226,5 +229,30 @@ final class SystemInspector implements Inspector {
     @Override
     public List<PoolStatus> pools() {
         return environment.pools().status();
+    }
+
+    @Override
+    public CompletableFuture<Optional<ClusterReport>> cluster() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public Map<String, Instant> deadNodes() {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<OtherNodes> others() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Set<String>> roles() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> zone() {
+        return Optional.empty();
     }
 }

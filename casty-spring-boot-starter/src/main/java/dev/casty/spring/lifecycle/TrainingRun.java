@@ -2,7 +2,6 @@ package dev.casty.spring.lifecycle;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.journal.MemoryJournal;
-import java.util.List;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 
@@ -19,32 +18,7 @@ public final class TrainingRun {
     }
 
     /** Returns the configuration of a single node on the loopback interface, with an in-memory journal. */
-    @SuppressWarnings("deprecation") // the builder can't copy the bindings of a configuration
-    public static ClusterConfig isolate(ClusterConfig config) {
-        return new ClusterConfig(
-                config.clusterId(),
-                /* bindHost= */ "127.0.0.1",
-                /* advertisedHost= */ null,
-                /* port= */ 0,
-                /* seeds= */ List.of(),
-                config.joinTimeout(),
-                new MemoryJournal(),
-                config.askTimeout(),
-                config.protocolPeriod(),
-                config.pingTimeout(),
-                config.fanout(),
-                config.suspicionMultiplier(),
-                config.forgetAfter(),
-                config.maxMessageBytes(),
-                /* founders= */ List.of(),
-                config.lease(),
-                config.quorumTimeout(),
-                config.replaceAfter(),
-                /* tls= */ null,
-                /* insecure= */ false,
-                /* advertisedPort= */ 0,
-                config.leaveTimeout(),
-                /* authority= */ null,
-                config.provisions());
+    public static ClusterConfig isolate(ClusterConfig.Builder settings) {
+        return settings.buildIsolated(new MemoryJournal());
     }
 }
