@@ -16,15 +16,14 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Checks that Casty's jars on the class path are source and binary compatible with released ones: {@code java
- * ApiCheck.java FOLDER[,FOLDER...]}.
+ * Checks that Casty's jars on the class path are source and binary compatible with those of the last release, except
+ * for the {@link IntendedBreaks}: {@code java ApiCheck.java RELEASED_FOLDER BREAKS CHANGELOG}.
  *
  * <p>The packages to compare are read from the released jars, so there is no list to maintain: the unqualified exports
  * of each module, and all packages of a jar without a module descriptor.
@@ -34,7 +33,10 @@ final class ApiCheck {
     private static final List<String> WITHOUT_API =
             List.of("casty-archetype-", "casty-spring-archetype-", "casty-lint-", "casty-processor-");
 
-    /** Interfaces that only Casty implements, and that may therefore gain methods. */
+    /** Only generated code uses this package, and users recompile with each release. */
+    private static final String SPI = "dev.casty.spi";
+
+    /** Interfaces that only Casty implements, and that may therefore gain abstract methods. */
     private static final Set<String> IMPLEMENTED_BY_CASTY = Set.of(
             "dev.casty.ActorContext",
             "dev.casty.ActorRef",
@@ -42,44 +44,44 @@ final class ApiCheck {
             "dev.casty.Events",
             "dev.casty.cluster.ClusterSystem",
             "dev.casty.inspect.Inspector",
+            "dev.casty.inspect.Operations",
             "dev.casty.inspect.OtherNodes",
-            "dev.casty.spi.ActorCell",
-            "dev.casty.spi.Addresses",
-            "dev.casty.spi.Recorder",
-            "dev.casty.spi.SagaRun",
-            "dev.casty.spi.Target",
             "dev.casty.telemetry.ActorInfo",
             "dev.casty.telemetry.MessageInfo");
 
-    private final List<String> problems = new ArrayList<>();
+    private static final Set<JApiCompatibilityChangeType> AFFECTS_ONLY_IMPLEMENTATIONS = Set.of(
+            JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE, JApiCompatibilityChangeType.METHOD_NOW_ABSTRACT);
 
-    public static void main(String[] arguments) throws IOException {
-        var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator));
-        var current = jarsWithApi(classPath.map(Path::of));
-        var compatible = true;
-        for (var folder : arguments[0].split(",")) {
-            compatible &= new ApiCheck().isCompatible(Path.of(folder), current);
-        }
-        System.exit(compatible ? 0 : 1);
+    private final Set<String> breaks = new TreeSet<>();
+
+    void main(String[] arguments) throws IOException {
+        findBreaks(Path.of(arguments[0]));
+        var problems = IntendedBreaks.read(Path.of(arguments[1])).problems(breaks, Path.of(arguments[2]));
+        IO.println("%d incompatible changes since %s, %d problems"
+                .formatted(breaks.size(), arguments[0], problems.size()));
+        problems.forEach(each -> IO.println("  " + each));
+        System.exit(problems.isEmpty() ? 0 : 1);
     }
 
-    private boolean isCompatible(Path folder, List<Path> current) throws IOException {
+    private void findBreaks(Path folder) throws IOException {
         List<Path> released;
         try (var files = Files.list(folder)) {
             released = jarsWithApi(files);
         }
         var packages = publicPackages(released);
         if (packages.isEmpty()) {
-            throw new IllegalArgumentException("api.released must name folders with Casty's jars, but was " + folder);
+            throw new IllegalArgumentException("api.released must name a folder with Casty's jars, but was " + folder);
         }
+        var current = jarsWithApi(classPath().map(Path::of));
         var exported = publicPackages(current);
         packages.stream()
                 .filter(each -> !exported.contains(each))
-                .forEach(each -> problems.add(each + ": not exported by any dependency of build-support/api"));
+                .forEach(each -> breaks.add(each + ": not exported by any dependency of build-support/api"));
         compare(released, current, packages).forEach(this::check);
-        System.out.printf("%s: %d incompatible changes in %d packages%n", folder, problems.size(), packages.size());
-        problems.forEach(each -> System.out.println("  " + each));
-        return problems.isEmpty();
+    }
+
+    private static Stream<String> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator));
     }
 
     private static List<Path> jarsWithApi(Stream<Path> files) {
@@ -103,6 +105,7 @@ final class ApiCheck {
                     .map(ModuleDescriptor.Exports::source)
                     .forEach(packages::add);
         }
+        packages.remove(SPI);
         return packages;
     }
 
@@ -124,8 +127,7 @@ final class ApiCheck {
     }
 
     private static List<String> beforeLibraries(List<Path> jars) {
-        var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator));
-        return Stream.concat(jars.stream().map(Path::toString), classPath).toList();
+        return Stream.concat(jars.stream().map(Path::toString), classPath()).toList();
     }
 
     private static List<JApiCmpArchive> archives(List<Path> jars) {
@@ -158,11 +160,11 @@ final class ApiCheck {
         element.getCompatibilityChanges().stream()
                 .filter(change -> !(change.isBinaryCompatible() && change.isSourceCompatible()))
                 .filter(change -> !isAllowed(type, change))
-                .forEach(change -> problems.add(type.getFullyQualifiedName() + member + ": " + change.getType()));
+                .forEach(change -> breaks.add(type.getFullyQualifiedName() + member + ": " + change.getType()));
     }
 
     private static boolean isAllowed(JApiClass type, JApiCompatibilityChange change) {
-        return change.getType() == JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE
+        return AFFECTS_ONLY_IMPLEMENTATIONS.contains(change.getType())
                 && IMPLEMENTED_BY_CASTY.contains(type.getFullyQualifiedName());
     }
 }

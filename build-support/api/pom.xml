@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
 
   <name>Casty API Check</name>
-  <description>Compares the public API with released jars. Part of the build when -Dapi.released is set.</description>
+  <description>Compares the public API with the last release. Part of the build when -Dapi.released is set.</description>
 
   <properties>
     <!-- Not published. -->
@@ -93,6 +93,8 @@
                 <classpath/>
                 <argument>${project.basedir}/ApiCheck.java</argument>
                 <argument>${api.released}</argument>
+                <argument>${project.basedir}/intended-breaks.txt</argument>
+                <argument>${project.basedir}/../../CHANGELOG.md</argument>
               </arguments>
             </configuration>
           </execution>
