@@ -16,7 +16,6 @@ import dev.casty.runtime.actor.durability.DurableLifecycle;
 import dev.casty.runtime.actor.durability.DurableOutput;
 import dev.casty.runtime.actor.durability.Hook;
 import dev.casty.runtime.actor.event.EventBus;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.CellState;
@@ -647,17 +646,6 @@ public final class DurableActor
     @Override
     public void audit(StateTracker<Object> state, Object instance) {
         state.audit(cell.environment().stateAudits(), instance, behaviors());
-    }
-
-    @Override
-    public void uses(MarkedFeature feature) {
-        cell.environment().host().uses(feature);
-    }
-
-    @Override
-    public boolean hasLegacyPeers() {
-        return cell.environment().host().hasLegacyPeers()
-                || persistence().recovery().hasOtherProcesses();
     }
 
     @Override

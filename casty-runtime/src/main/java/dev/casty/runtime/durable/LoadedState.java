@@ -57,7 +57,7 @@ public final class LoadedState {
 
     /** Decodes the state in the given entries, oldest first. */
     StateTracker<Object> decode(List<Entry> entries) {
-        var state = new StateTracker<>(type, actor.surroundings(), actor::hasLegacyPeers);
+        var state = new StateTracker<>(type, actor.surroundings());
         entries.forEach(each -> state.load(each.payload()));
         return state;
     }

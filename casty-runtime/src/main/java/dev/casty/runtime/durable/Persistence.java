@@ -266,14 +266,11 @@ public final class Persistence {
         writer.erase(Objects.requireNonNull(state.tracker(), "state"), instance, rewrite);
     }
 
-    /** Writes the snapshots that suit an instance's end. Before a passivation, a small state becomes one entry. */
-    void compact(Object instance, boolean isPassivating) {
+    /** Turns a small state into one entry, before a passivation. */
+    void compact(Object instance) {
         var current = state.tracker();
         if (current != null && state.hasDurableState()) {
-            if (isPassivating) {
-                writer.compact(current, instance);
-            }
-            writer.dropUnneededMarker(current, instance);
+            writer.compact(current, instance);
         }
     }
 

@@ -4,7 +4,6 @@ import dev.casty.Behavior;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.durable.fields.InitialValues;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -63,12 +62,6 @@ public interface PersistentActor {
 
     /** Called after a change, to report values that recovery would not restore. */
     default void audit(StateTracker<Object> state, Object instance) {}
-
-    /** Called for each entry that earlier releases would refuse. */
-    void uses(MarkedFeature feature);
-
-    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
-    boolean hasLegacyPeers();
 
     /** Called just before a tombstone is written. */
     void beforeTombstone();

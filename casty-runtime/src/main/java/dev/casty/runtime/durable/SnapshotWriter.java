@@ -3,7 +3,6 @@ package dev.casty.runtime.durable;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
@@ -46,7 +45,6 @@ final class SnapshotWriter {
     private long changeBytes;
     private long bytes;
     private @Nullable BackgroundSnapshot inProgress;
-    private boolean hasNewestMarker;
     private @Nullable HeapEstimate heap;
     /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
     private boolean forceInline;
@@ -109,7 +107,6 @@ final class SnapshotWriter {
         changeBytes = 0;
         bytes = 0;
         inProgress = null;
-        hasNewestMarker = false;
     }
 
     /** Returns the size of the last snapshot and of the changes after it. */
@@ -133,15 +130,9 @@ final class SnapshotWriter {
         return heap == null ? 0 : heap.bytes();
     }
 
-    /** Abandons any background snapshot. */
-    void cancel() {
-        inProgress = null;
-    }
-
     /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
     void count(Entry.Kind kind, byte[] payload) {
         int size = sizeOf(payload);
-        hasNewestMarker = (kind != Entry.Kind.SNAPSHOT && hasNewestMarker) || FormatGuard.isNewestIn(payload);
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
             bytes = size;
             changeBytes = 0;
@@ -174,7 +165,6 @@ final class SnapshotWriter {
         if (heap != null) {
             heap.onCoalesced(before, payload);
         }
-        hasNewestMarker |= FormatGuard.isNewestIn(payload);
         if (inProgress != null) {
             inProgress.laterChanges.set(inProgress.laterChanges.size() - 1, payload);
         }
@@ -189,11 +179,6 @@ final class SnapshotWriter {
                 && changeBytes > 0
                 && bytes + changeBytes <= MAX_SMALL_STATE_BYTES
                 && appender.journal.snapshotThresholdBytes() >= MAX_SMALL_STATE_BYTES;
-    }
-
-    /** Whether the last snapshot or a later change makes earlier versions of Casty reject the state. */
-    boolean hasNewestMarker() {
-        return hasNewestMarker;
     }
 
     boolean isDue() {

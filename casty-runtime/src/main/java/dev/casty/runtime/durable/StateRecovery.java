@@ -228,11 +228,6 @@ public final class StateRecovery {
         return new StateRead(appender).await().sequence() == appender.lastAppended();
     }
 
-    /** Whether another process is running on the same journal, as during a deployment. */
-    public boolean hasOtherProcesses() {
-        return tenure != null && tenure.tenure.others() != null;
-    }
-
     /** Whether another process may have changed the state since it was last compared with the journal. */
     public boolean isInDoubt() {
         return tenure != null && tenure.isInDoubt();

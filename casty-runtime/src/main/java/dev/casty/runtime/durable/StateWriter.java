@@ -5,7 +5,6 @@ import dev.casty.journal.QueryableState;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.ChangeEntry;
-import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.layout.AdaptingJournal;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.readmodel.Attachments;
@@ -57,7 +56,6 @@ final class StateWriter {
             state.migrationWritten();
             return;
         }
-        reportFeature(changes.payload());
         var simple = effects.takeSimple();
         var absorbed = pending != null && changes.isCoalesced() ? pending.payload() : null;
         if (snapshots.supersedes(changes.payload(), absorbed)) {
@@ -163,7 +161,6 @@ final class StateWriter {
             replace(state, payload, null);
             return;
         }
-        reportFeature(payload);
         boolean isSuperseded = state.isDeleted() && snapshots.supersedes(payload, null);
         var tombstone = isSuperseded ? snapshots.tryEncode(state::tombstone) : null;
         if (tombstone != null) {
@@ -182,7 +179,6 @@ final class StateWriter {
     /** Adds the changes of some other parts to the state, and leaves those of the running handler pending. */
     void writeAhead(StateTracker<Object> state, StateParts other) {
         var payload = state.encodeChanges(other, !stored);
-        reportFeature(payload);
         var attached = Attachments.NONE.withWakeHeldUntil(state.parts().wakeHeldUntilMillis());
         if (beginsWithSnapshot()) {
             snapshots.count(Entry.Kind.SNAPSHOT, payload);
@@ -208,7 +204,6 @@ final class StateWriter {
             byte[] snapshot,
             @Nullable Supplier<QueryableState> queryable,
             List<DeferredEffect> simple) {
-        reportFeature(snapshot);
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
@@ -219,13 +214,6 @@ final class StateWriter {
     private static Attachments takeAttachments(StateTracker<Object> state) {
         var parts = state.partsIfAny();
         return state.takeAttachments().withWakeHeldUntil(parts == null ? 0 : parts.wakeHeldUntilMillis());
-    }
-
-    private void reportFeature(byte[] payload) {
-        var feature = FormatGuard.featureOf(payload);
-        if (feature != null) {
-            appender.actor().uses(feature);
-        }
     }
 
     private void announceWakeTime(StateTracker<Object> state) {
@@ -244,17 +232,6 @@ final class StateWriter {
     void compact(StateTracker<Object> state, Object instance) {
         if (snapshots.isFragmented() && !state.isDeleted()) {
             snapshots.take(state.snapshot(instance), state.isSelfContained());
-        }
-    }
-
-    /**
-     * Replaces marked entries and new kinds of edits by a snapshot, which earlier versions can read unless it still needs
-     * the marker itself.
-     */
-    void dropUnneededMarker(StateTracker<Object> state, Object instance) {
-        if (snapshots.hasNewestMarker() || state.hasNewEdits()) {
-            snapshots.cancel();
-            snapshots.take(state.isDeleted() ? state::tombstone : state.snapshot(instance), true);
         }
     }
 

@@ -262,8 +262,8 @@ public final class Turn {
 
     /** Called after the stop hook, whose write is the last one that can include a snapshot. */
     public void afterStopHook(boolean isPassivating) {
-        if (!isAbandoned) {
-            persistence.compact(host.instance(), isPassivating);
+        if (isPassivating && !isAbandoned) {
+            persistence.compact(host.instance());
         }
     }
 

@@ -4,7 +4,6 @@ import dev.casty.Behavior;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.durable.fields.InitialValues;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.List;
@@ -99,14 +98,6 @@ final class StubActor implements PersistentActor {
     @Override
     public TombstoneData beforeDeletion() {
         return new TombstoneData(false, null);
-    }
-
-    @Override
-    public void uses(MarkedFeature feature) {}
-
-    @Override
-    public boolean hasLegacyPeers() {
-        return false;
     }
 
     @Override

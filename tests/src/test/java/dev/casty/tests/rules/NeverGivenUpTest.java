@@ -8,7 +8,6 @@ import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
-import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.tests.rules.Herald.Listener;
 import dev.casty.tests.rules.Herald.News;
 import dev.casty.tests.rules.Teller.Note;
@@ -101,24 +100,6 @@ class NeverGivenUpTest {
                     .allSatisfy(
                             name -> assertThat(app.notesOf(name)).containsExactly("book", "cancel " + name, "rebook"));
             assertThat(app.deadLetters()).isEmpty();
-        });
-    }
-
-    @Test
-    void aCompletedCompensationNoLongerPreventsARollbackOnceItsSenderHasStopped() {
-        Deployment.onOneNode((simulation, app) -> {
-            var hotel = app.teller("hotel");
-            app.script.run(app.teller("trip"), ctx -> ctx.compensate(hotel).send(new Note("cancel")));
-            app.advance(ofSeconds(30));
-            assertThat(app.storedEntries(app.teller("trip").path()))
-                    .anyMatch(each -> FormatGuard.isNewestIn(each.payload()));
-
-            app.script.run(app.teller("trip"), TellerContext::stop);
-            app.advance(ofSeconds(1));
-
-            assertThat(app.storedEntries(app.teller("trip").path()))
-                    .isNotEmpty()
-                    .noneMatch(each -> FormatGuard.isNewestIn(each.payload()));
         });
     }
 

@@ -27,9 +27,6 @@ public interface ActorHost {
     /** Called on any thread when an actor is told to stop. If a handler does that, this precedes its reply, and may block. */
     default void stopping(HostedActor actor) {}
 
-    /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */
-    default void uses(MarkedFeature feature) {}
-
     /**
      * Runs a task that enqueues a notice or a reply, once the earlier messages that have reached this node are in the
      * actor's mailbox. Thread-safe.
@@ -41,11 +38,6 @@ public interface ActorHost {
     /** Runs a task that notifies a watcher, once that can't overtake this node's messages to it. */
     default void afterMessagesTo(Watcher watcher, Runnable notice) {
         notice.run();
-    }
-
-    /** Whether another running process that may take actors over could have Preview 5 or an earlier version. */
-    default boolean hasLegacyPeers() {
-        return false;
     }
 
     /**

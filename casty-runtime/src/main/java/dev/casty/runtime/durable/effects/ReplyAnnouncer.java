@@ -1,8 +1,6 @@
 package dev.casty.runtime.durable.effects;
 
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.delivery.CallSignal;
-import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.AttemptOutcome;
 import dev.casty.runtime.actor.failure.AttemptOutcome.Reason;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -165,12 +163,6 @@ final class ReplyAnnouncer {
                 return;
             } else if (hasOutcome || outcome.isRejected(Reason.MISSING)) {
                 release(call.key()); // a caller with an open call has at least a tombstone
-            } else if (outcome.isRejected(Reason.UNKNOWN_MESSAGE)
-                    && call.expiresMillis() != WakeTime.NEVER
-                    && isNeeded()) {
-                // The caller is on an older node, where the lookup has activated it, and where it polls.
-                table.setCaller(call, RequestTag.POLLING_CALLER);
-                end(call.key());
             } else if (failure != null) {
                 failed(failure);
             } else {

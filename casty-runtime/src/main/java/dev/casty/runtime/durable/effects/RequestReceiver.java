@@ -253,7 +253,7 @@ final class RequestReceiver {
         }
     }
 
-    /** A caller or receiver that was upgraded since the call registers its address now. */
+    /** Stores the caller's address if the pending call lacks it. */
     private void awaitAgain(RequestMessage request, Request pending) {
         var caller = request.callerFor(pending.stamp());
         if (caller.isEmpty() || caller.equals(pending.caller()) || RequestTag.isAddress(pending.caller())) {

@@ -9,7 +9,6 @@ import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.spi.Restored;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> the actor's class
  */
-record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) {
+record ChangeDetector<A>(TrackedState<A> state) {
 
     /** See {@link StateTracker#changes}. */
     @Nullable
@@ -91,10 +90,9 @@ record ChangeDetector<A>(TrackedState<A> state, BooleanSupplier hasLegacyPeers) 
         for (int field = 0; field < state.fields.size(); field++) {
             var tracker = state.fields.unlessStillNull(field, actor);
             var change = tracker == null ? null : tracker.change(actor);
-            if (tracker != null && change != null) {
+            if (change != null) {
                 changes = changes == null ? new FieldChange[state.fields.size()] : changes;
-                changes[field] =
-                        change.isLegacy() || !hasLegacyPeers.getAsBoolean() ? change : tracker.encodeFully(actor);
+                changes[field] = change;
             }
         }
         state.fields.resetRecorder();

@@ -62,8 +62,10 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     /** Whether the journal has other bytes or another order than the baseline, so that edits might not apply. */
     private boolean differsFromJournal;
 
-    private boolean hasLegacyEdits;
-    private boolean hasNewEdits;
+    /** Whether the journal has edits that apply only to encoded elements, so that a wrapper's edits can't follow. */
+    private boolean needsRawReplay;
+
+    private boolean hasOwnEdits;
     private boolean hasOrderMark;
     private boolean isSortedByRecovery;
     private boolean isOrderedByRecovery;
@@ -95,22 +97,22 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     private @Nullable TrackedCollection log() {
         var wrapper = collection.wrapper();
         // A field that is declared as a Collection may hold the set of another field.
-        return hasLegacyEdits || !(wrapper instanceof Set) ? wrapper : null;
+        return hasOwnEdits || !(wrapper instanceof Set) ? wrapper : null;
     }
 
     @Override
     boolean hasNullBaseline() {
         return collection.isNull()
                 && hasValueElements()
-                && hasLegacyEdits
+                && hasOwnEdits
                 && pending == null
-                && !(differsFromJournal || hasNewEdits || isOrderedByRecovery || refillsInPlace);
+                && !(differsFromJournal || needsRawReplay || isOrderedByRecovery || refillsInPlace);
     }
 
     @Override
     void beginAsStoredNull() {
         super.beginAsStoredNull();
-        hasLegacyEdits = true;
+        hasOwnEdits = true;
     }
 
     @Override
@@ -126,7 +128,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var constructed = collection.value(actor);
         super.initialize(actor, stored);
         var contents = contents(actor);
-        hasLegacyEdits = contents.hasLegacyEdits();
+        hasOwnEdits = contents.hasOwnEdits();
         isSortedByRecovery = contents.isSorted();
         var initial = contents.collection();
         isOrderedByRecovery =
@@ -190,13 +192,8 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     }
 
     @Override
-    void onNewEdits() {
-        hasNewEdits = true;
-    }
-
-    @Override
-    boolean hasNewEdits() {
-        return hasNewEdits;
+    void onRawReplay() {
+        needsRawReplay = true;
     }
 
     @Override
@@ -210,7 +207,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         encoding = null;
         baseline = null;
         if (log() != null && hasValueElements()) {
-            differsFromJournal |= hasNewEdits;
+            differsFromJournal |= needsRawReplay;
             if (stored != null && stored.bytes() > MAX_SMALL_BYTES) {
                 hasOrderMark = OrderMarks.isAt(stored.value, 0);
                 baseline = Elements.of(contents(actor), elements()).settled();
@@ -306,9 +303,10 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
             return null;
         }
         try {
-            return hasValueElements()
-                    ? new FieldChange(encoder.encode(log::writeEdits), true)
-                    : new FieldChange(elements().encode(log::writeEdits, null), true, hasLegacyEdits);
+            var edits = hasValueElements()
+                    ? encoder.encode(log::writeEdits)
+                    : elements().encode(log::writeEdits, null);
+            return new FieldChange(edits, true);
         } catch (ClassCastException e) { // a removal was given an equal object of another class
             return null;
         }
@@ -345,8 +343,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
 
     private FieldChange append(@Nullable FieldChange earlier, Difference.Edits edits) {
         var encoded = encoder.encode(edits.writer());
-        return new FieldChange(
-                earlier == null ? encoded : encoder.concat(earlier.value(), encoded), true, edits.isLegacy());
+        return new FieldChange(earlier == null ? encoded : encoder.concat(earlier.value(), encoded), true);
     }
 
     private FieldChange whole(byte[] elementsOnly) {
@@ -369,7 +366,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     @Override
     void takeBaseline(A actor, FieldChange change) {
         var comparison = pending != null && pending.change == change ? pending : null;
-        hasNewEdits = change.isEdits() && (hasNewEdits || !change.isLegacy());
+        needsRawReplay &= change.isEdits();
         differsFromJournal = false;
         retainedChanges = (short) Math.max(0, retainedChanges - 1);
         follow(actor);

@@ -211,7 +211,7 @@ abstract class FieldTracker<A> {
     void assign(A actor, StoredField stored) {
         var whole = stored.edits.isEmpty()
                 ? stored.value
-                : stored.replayed(encoder, replay -> type.recorded(actor, field, replay), this::onNewEdits);
+                : stored.replayed(encoder, replay -> type.recorded(actor, field, replay), this::onRawReplay);
         Placeholders.read(whole, stored.signature, signature(), value -> {
             read(actor, value);
             return actor;
@@ -222,13 +222,8 @@ abstract class FieldTracker<A> {
         type.read(actor, field, encoder.reader(value));
     }
 
-    /** Called if the stored value has edits that Preview 5 can't replay. */
-    void onNewEdits() {}
-
-    /** Whether the journal may have such edits. */
-    boolean hasNewEdits() {
-        return false;
-    }
+    /** Called if the stored edits could only be applied to the encoded elements, and not to decoded ones. */
+    void onRawReplay() {}
 
     /** Whether another instance can be restored without reading the journal. */
     boolean isSelfContained() {

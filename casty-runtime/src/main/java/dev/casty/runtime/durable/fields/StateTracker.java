@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -39,24 +38,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateTracker<A> {
     private final TrackedState<A> state;
-    private final BooleanSupplier hasLegacyPeers;
 
     /** Null once an instance has been restored. */
     private @Nullable StateLoader<A> loader;
 
     public StateTracker(StateType<A> type, Surroundings surroundings) {
-        this(type, surroundings, () -> false);
-    }
-
-    /** While {@code hasLegacyPeers} returns true, only changes that Preview 5 can read are written. */
-    public StateTracker(StateType<A> type, Surroundings surroundings, BooleanSupplier hasLegacyPeers) {
         state = new TrackedState<>(type, surroundings);
         loader = new StateLoader<>(state);
-        this.hasLegacyPeers = hasLegacyPeers;
     }
 
     private ChangeDetector<A> detector() {
-        return new ChangeDetector<>(state, hasLegacyPeers);
+        return new ChangeDetector<>(state);
     }
 
     /** Estimates the heap that change detection and the table of requests take. */
@@ -86,18 +78,6 @@ public final class StateTracker<A> {
         return IntStream.range(0, state.fields.size())
                 .mapToObj(state.fields::ifPresent)
                 .filter(Objects::nonNull);
-    }
-
-    /** Whether the journal may have edits that Preview 5 can't replay, until a snapshot replaces them. */
-    public boolean hasNewEdits() {
-        // No stream, because this runs for every actor of a leaving node.
-        for (int field = 0; field < state.fields.size(); field++) {
-            var tracker = state.fields.ifPresent(field);
-            if (tracker != null && tracker.hasNewEdits()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
@@ -275,8 +255,7 @@ public final class StateTracker<A> {
     /** Returns an entry with the changes of some other parts, and with the wake time of this state. */
     public byte[] encodeChanges(StateParts other, boolean hasType) {
         var changes = Objects.requireNonNull(other.changes(state.encoder), "changes");
-        return state.encodeParts(
-                hasType, new PartChanges(changes.values(), parts().wakeMillis(), true, changes.marker()));
+        return state.encodeParts(hasType, new PartChanges(changes.values(), parts().wakeMillis(), true));
     }
 
     /** Prepares for {@link #rollBack}. The instance must have no undetected changes. */

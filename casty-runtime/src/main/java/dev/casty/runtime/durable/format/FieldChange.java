@@ -5,12 +5,6 @@ package dev.casty.runtime.durable.format;
  *
  * @param value the field's new value, or the edits that led to it
  * @param isEdits whether {@code value} holds edits
- * @param isLegacy whether Preview 5 can read the change
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record FieldChange(byte[] value, boolean isEdits, boolean isLegacy) {
-
-    public FieldChange(byte[] value, boolean isEdits) {
-        this(value, isEdits, true);
-    }
-}
+public record FieldChange(byte[] value, boolean isEdits) {}

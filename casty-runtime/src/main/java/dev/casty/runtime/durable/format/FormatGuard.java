@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.format;
 
 import dev.casty.codec.Packer;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.actor.host.MarkedFeature;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -11,10 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and recognizes the markers that stop older Casty versions from misreading a journal entry. A marker follows the
- * wake time of every entry with parts that those versions would drop. They read it as the name of another actor class,
- * and reject the state. An entry has only the marker of its newest part, because a version that lacks an older marker
- * lacks the newer one too.
+ * Writes and recognizes the marker of a journal entry: a map that follows the wake time, and names a feature in place
+ * of a class. A reader that doesn't know the name takes it for another actor class and rejects the state, so a marker
+ * keeps a release from dropping a part that it doesn't know. An entry has only the marker of its last part.
  */
 public final class FormatGuard {
     /** A key without a meaning in the marker for calls and events. */
@@ -22,10 +20,12 @@ public final class FormatGuard {
 
     private static final String TOMBSTONES = "(Casty with tombstones and stashed deliveries)";
     private static final String CALLS_AND_EVENTS = "(Casty with calls and events)";
+
+    // Stored entries have these two instead of the ones above. They are only read.
     private static final String DELIVERY_TERMS = "(Casty with compensations and calls without a deadline)";
     private static final String SAGA_OBLIGATIONS = "(Casty with saga obligations)";
 
-    /** Follows the fields of a versioned state, which versions without migrations would misread. */
+    /** Follows the fields of a versioned state. */
     private static final String VERSIONED = "(Casty with state migrations)";
 
     private static final Set<String> MARKER_NAMES =
@@ -40,17 +40,6 @@ public final class FormatGuard {
     private static final byte[] DELIVERY_TERMS_BYTES = encode(DELIVERY_TERMS, true);
     private static final byte[] SAGA_OBLIGATIONS_BYTES = encode(SAGA_OBLIGATIONS, true);
 
-    /** The markers that depend on the elements of a part, and not just on its presence. Later ones imply earlier ones. */
-    public enum Marker {
-        NONE,
-        DELIVERY_TERMS,
-        SAGA_OBLIGATIONS;
-
-        public Marker or(Marker other) {
-            return compareTo(other) < 0 ? other : this;
-        }
-    }
-
     private FormatGuard() {}
 
     /** Whether a stored class name is a format marker rather than the name of an actor class. */
@@ -60,19 +49,10 @@ public final class FormatGuard {
 
     /** Whether an entry has a marker after its wake time. */
     public static boolean isIn(byte[] payload) {
-        return has(payload, TOMBSTONES_BYTES) || has(payload, CALLS_AND_EVENTS_BYTES) || isNewestIn(payload);
-    }
-
-    /** Whether an entry has a {@link Marker}, which a later snapshot may no longer need. */
-    public static boolean isNewestIn(byte[] payload) {
-        return has(payload, DELIVERY_TERMS_BYTES) || has(payload, SAGA_OBLIGATIONS_BYTES);
-    }
-
-    /** Returns the newest feature that an entry's marker stands for, or null if it has none. */
-    public static @Nullable MarkedFeature featureOf(byte[] payload) {
-        return isNewestIn(payload)
-                ? MarkedFeature.DELIVERY_TERMS
-                : isIn(payload) ? MarkedFeature.CALLS_AND_EVENTS : null;
+        return has(payload, TOMBSTONES_BYTES)
+                || has(payload, CALLS_AND_EVENTS_BYTES)
+                || has(payload, DELIVERY_TERMS_BYTES)
+                || has(payload, SAGA_OBLIGATIONS_BYTES);
     }
 
     private static boolean has(byte[] payload, byte[] marker) {
@@ -84,10 +64,9 @@ public final class FormatGuard {
      * Returns a snapshot with the wake time and the marker that it needs, if any.
      *
      * @param parts indexed like {@link EntryWriter#PART_KEYS}; null for a part that the snapshot lacks
-     * @param needed the marker that the elements of the parts need
      */
-    public static byte[] withPrefix(byte[] snapshot, long wakeMillis, @Nullable Object[] parts, Marker needed) {
-        var marker = markerFor(parts, needed);
+    public static byte[] withPrefix(byte[] snapshot, long wakeMillis, @Nullable Object[] parts) {
+        var marker = markerFor(parts);
         if (marker.length == 0 && wakeMillis == WakeTime.NEVER) {
             return snapshot;
         }
@@ -96,10 +75,7 @@ public final class FormatGuard {
     }
 
     /** Returns the encoded marker for an entry with these parts, which is empty if none is needed. */
-    static byte[] markerFor(@Nullable Object[] parts, Marker needed) {
-        if (needed != Marker.NONE) {
-            return needed == Marker.DELIVERY_TERMS ? DELIVERY_TERMS_BYTES : SAGA_OBLIGATIONS_BYTES;
-        }
+    static byte[] markerFor(@Nullable Object[] parts) {
         for (int part = parts.length - 1; part >= FIRST_TOMBSTONES_PART; part--) {
             if (parts[part] != null) {
                 return part >= FIRST_CALLS_AND_EVENTS_PART ? CALLS_AND_EVENTS_BYTES : TOMBSTONES_BYTES;
@@ -117,10 +93,7 @@ public final class FormatGuard {
         out.packInt(version);
     }
 
-    /**
-     * A marker is a map of its own. After a tombstone, older versions check the class only if the map has a field, so
-     * they would overlook a marker without the {@link #KEY}.
-     */
+    /** Markers are recognized by their bytes, so whether one has the {@link #KEY} is part of the format. */
     private static byte[] encode(String name, boolean hasKey) {
         var out = new Packer(Unpooled.buffer());
         out.packMapHeader(hasKey ? 2 : 1);

@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param values indexed like {@link EntryWriter#PART_KEYS}; null for an unchanged part
  * @param wakeMillis the actor's new wake time
  * @param needsEntry whether these changes alone justify a journal entry
- * @param marker makes the older versions refuse the state that would misread an element of a part
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry, FormatGuard.Marker marker) {
+public record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
 
     /** Returns the number of changed parts. */
@@ -36,13 +35,13 @@ public record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean n
             var later = values[part];
             merged[part] = earlier == null ? later : later == null ? earlier : encoder.concat(earlier, later);
         }
-        return new PartChanges(merged, wakeMillis, needsEntry || before.needsEntry, marker.or(before.marker));
+        return new PartChanges(merged, wakeMillis, needsEntry || before.needsEntry);
     }
 
     /** Writes the entry's prefix: the wake time, and the {@link FormatGuard} if it is needed. */
     void writePrefix(Packer out) {
         out.buffer().writeBytes(NEVER, 0, WakeTime.BYTES - Long.BYTES).writeLong(wakeMillis);
-        out.buffer().writeBytes(FormatGuard.markerFor(values, marker));
+        out.buffer().writeBytes(FormatGuard.markerFor(values));
     }
 
     /** Writes the keys and values. */

@@ -87,6 +87,6 @@ public final class OfflineDeletion {
             out.packString(type);
             kept.write(out);
         });
-        return FormatGuard.withPrefix(snapshot, kept.wakeMillis(), kept.values(), kept.marker());
+        return FormatGuard.withPrefix(snapshot, kept.wakeMillis(), kept.values());
     }
 }

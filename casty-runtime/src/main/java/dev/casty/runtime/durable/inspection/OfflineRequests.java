@@ -100,6 +100,6 @@ public final class OfflineRequests {
             out.packMapHeader(values.count());
             values.write(out);
         });
-        return FormatGuard.withPrefix(payload, wakeMillis, values.values(), values.marker());
+        return FormatGuard.withPrefix(payload, wakeMillis, values.values());
     }
 }

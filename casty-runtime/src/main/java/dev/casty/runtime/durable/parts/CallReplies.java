@@ -32,7 +32,6 @@ public final class CallReplies {
     private long evictableBytes;
     private long pinnedBytes;
     private int pending;
-    private int withoutDeadline;
 
     CallReplies() {}
 
@@ -71,7 +70,6 @@ public final class CallReplies {
     /** Deferred replies that are kept for their callers don't count, because refusing new calls wouldn't limit them. */
     private void count(Request call, int sign) {
         long bytes = (long) sign * (KeyedPart.ENTRY_BYTES + call.reply().bytes());
-        withoutDeadline += call.expiresMillis() == WakeTime.NEVER ? sign : 0;
         if (call.reply().isPending()) {
             pending += sign;
         } else if (isEvictable(call)) {
@@ -116,9 +114,5 @@ public final class CallReplies {
 
     public boolean hasUnannounced() {
         return !unannounced.isEmpty();
-    }
-
-    boolean hasCallsWithoutDeadline() {
-        return withoutDeadline > 0;
     }
 }

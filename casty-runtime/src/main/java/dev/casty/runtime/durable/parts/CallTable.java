@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class CallTable extends KeyedPart<CallTable.Call> {
     private static final int OWN_PARTS = 9;
 
+    /** The reason of a pending reply that its receiver will announce. The format requires a number. */
+    private static final String FIRM_PROMISE = "0";
+
     /** The number of calls that need a running actor: to send them, to poll for the reply, or to handle the result. */
     private int active;
 
@@ -22,7 +25,6 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
 
     private int promisedWithDeadline;
     private long waitingBytes;
-    private int withoutDeadline;
     private int own;
 
     /** Zero (immediately) until the actor has resumed its calls, because the start hook may write an entry before. */
@@ -59,9 +61,12 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
             return reply.isPending() && !reply.reason().isEmpty();
         }
 
-        /** Returns the time of the promise, which is stored as the reason of the pending reply. */
-        public long promisedMillis() {
-            return Long.parseLong(reply.reason());
+        /**
+         * Whether the promise is known to hold. A stored promise that has a time as its reason may not, because its
+         * receiver may have been stored without the caller's address since.
+         */
+        public boolean isFirmlyPromised() {
+            return reply.isPending() && reply.reason().equals(FIRM_PROMISE);
         }
 
         private Call with(boolean orphan, StoredReply outcome) {
@@ -93,8 +98,8 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     }
 
     /** Records that the receiver has promised to announce its reply. */
-    public void promise(Call call, long nowMillis) {
-        resolve(call, new StoredReply(StoredReply.State.PENDING, call.reply().value(), Long.toString(nowMillis)));
+    public void promise(Call call) {
+        resolve(call, new StoredReply(StoredReply.State.PENDING, call.reply().value(), FIRM_PROMISE));
     }
 
     /** Moves a deadline after the wall clock has jumped. */
@@ -163,7 +168,6 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         if (call == null) {
             return;
         }
-        withoutDeadline += call.hasDeadline() ? 0 : sign;
         own += call.isOrphan() ? 0 : sign;
         if (call.isPromised()) {
             promisedWithDeadline += call.hasDeadline() ? sign : 0;
@@ -174,11 +178,6 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
             int messageBytes = call.message().bytes().length + call.reply().bytes();
             waitingBytes += (long) sign * (ENTRY_BYTES + call.receiver().length + messageBytes);
         }
-    }
-
-    @Override
-    public boolean needsNewestMarker() {
-        return withoutDeadline > 0;
     }
 
     @Override

@@ -93,11 +93,6 @@ public final class DeliverySequence {
         return pending.isEmpty() && deadLetters.isEmpty();
     }
 
-    boolean needsTerms() {
-        return pending.stream().anyMatch(each -> each.message().needsTerms())
-                || deadLetters.stream().anyMatch(each -> each.entry().message().needsTerms());
-    }
-
     /** Returns the number up to which every delivery is confirmed or dead-lettered. */
     public long settledUpTo() {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;

@@ -26,7 +26,6 @@ public final class DurableStash implements StatePart {
     private final List<Item> removed = new ArrayList<>();
 
     private long bytes;
-    private int needingTerms;
 
     /**
      * A stashed message.
@@ -90,7 +89,6 @@ public final class DurableStash implements StatePart {
 
     private void count(Item item, int sign) {
         bytes += (long) sign * item.message().bytes().length;
-        needingTerms += item.message().needsTerms() ? sign : 0;
     }
 
     /** Returns the size of the stashed messages. */
@@ -128,11 +126,6 @@ public final class DurableStash implements StatePart {
         added.forEach(each -> elements.add(each::write));
         removed.forEach(each -> elements.add(each::writeRemoved));
         return encoder.encodeAll(elements, Consumer::accept);
-    }
-
-    @Override
-    public boolean needsNewestMarker() {
-        return needingTerms > 0;
     }
 
     @Override

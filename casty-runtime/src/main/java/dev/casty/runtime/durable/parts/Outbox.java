@@ -42,7 +42,6 @@ public final class Outbox implements StatePart {
     private final List<DeliverySequence> progressed = new ArrayList<>();
     private final List<Edit> edits = new ArrayList<>();
     private boolean isUrgent;
-    private boolean needsNewestMarker;
     private Consumer<DeliverySequence> watcher = any -> {};
     private List<StoredRetry> retries = List.of();
 
@@ -105,7 +104,6 @@ public final class Outbox implements StatePart {
         entry.shareHeader(sequence.pending.isEmpty() ? sequence.lastConfirmed : sequence.pending.getLast());
         sequence.addLast(entry);
         sequence.lastNumber = entry.number();
-        needsNewestMarker |= entry.message().needsTerms();
         updateCounts(sequence);
         edits.add(new Edit(entry::write, () -> {
             entry.rollBack();
@@ -403,7 +401,6 @@ public final class Outbox implements StatePart {
             }
         } else {
             var message = StoredMessage.readWithTerms(in);
-            needsNewestMarker |= message.needsTerms();
             long firstNumber = kind == OutboxFormat.RESENT ? in.unpackLong() : number;
             if (number == OutboxFormat.NEXT_NUMBER) {
                 sequence.resend(firstNumber, message);
@@ -450,13 +447,7 @@ public final class Outbox implements StatePart {
     }
 
     @Override
-    public boolean needsNewestMarker() {
-        return needsNewestMarker;
-    }
-
-    @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        needsNewestMarker = needsNewestMarker && sequences.values().stream().anyMatch(DeliverySequence::needsTerms);
         var elements = new ArrayList<Consumer<Packer>>();
         sequences.values().forEach(each -> OutboxFormat.addElements(each, elements));
         if (!retries.isEmpty()) {

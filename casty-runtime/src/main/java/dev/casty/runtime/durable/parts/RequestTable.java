@@ -547,11 +547,6 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
-    @Override
-    public boolean needsNewestMarker() {
-        return calls.hasCallsWithoutDeadline();
-    }
-
     /** The caller is stored as the class of a call's reply, which older versions keep but never read. */
     @Override
     void write(Request request, Packer out) {

@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a saga's obligations, as entries of the {@link RequestTable} . Changes are
- * part of the running handler's change unless noted. Confined to the actor's thread.
+ * Stores a saga's obligations, as internal entries of the {@link RequestTable}. Changes are part of the
+ * running handler's change unless noted. Confined to the actor's thread.
  */
 public record SagaNotes(StateParts parts) {
     /** The name of a saga's own reminder, whose message only names a step. */
@@ -27,9 +27,6 @@ public record SagaNotes(StateParts parts) {
 
     private static final String PREFIX = RequestTable.SKIPPED + "saga";
     private static final String LEDGER = PREFIX;
-    /** Has no meaning and is never written, but a stored saga may have it. */
-    private static final String UNSAFE = PREFIX + ":unsafe";
-
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
     private static final String OUTSIDE_EFFECT = PREFIX + ":outside";
@@ -90,11 +87,6 @@ public record SagaNotes(StateParts parts) {
             parts.requests().note(LEDGER, Request.internal(LEDGER, WakeTime.NEVER, StoredReply.ofBytes(ledger)));
             parts.requests().writeSoon();
         }
-    }
-
-    /** Whether Preview 4 must refuse the state. It would give a later run the step ids of the first. */
-    boolean needsMarker() {
-        return run() > 1;
     }
 
     /** Returns the number of the latest run under this key, or 0. It survives a deletion. */
@@ -309,7 +301,6 @@ public record SagaNotes(StateParts parts) {
     /** Removes what only a running saga needs. */
     public void ended() {
         set(LEDGER, null);
-        set(UNSAFE, null);
         clear(HELD);
     }
 

@@ -24,14 +24,6 @@ interface StatePart {
         return false;
     }
 
-    /**
-     * Whether the part has, or has had since its last snapshot, an element that Preview 3 would misread. The
-     * entry then gets a marker that makes that release refuse the state. Called for every entry, so it must be cheap.
-     */
-    default boolean needsNewestMarker() {
-        return false;
-    }
-
     /** Makes the changes the new baseline. */
     void accept();
 

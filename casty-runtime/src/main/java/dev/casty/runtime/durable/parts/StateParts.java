@@ -29,7 +29,7 @@ public final class StateParts {
     private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
     private static final int EVENTS = EntryWriter.partIndex(EntryWriter.EVENTS);
 
-    /** Pins a tombstone that has unstashed messages, which earlier releases would let expire. No path looks like this. */
+    /** Keeps a tombstone that has unstashed messages from expiring. No path looks like this. */
     private static final String STASH_PIN = "stash";
 
     private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
@@ -188,8 +188,8 @@ public final class StateParts {
     }
 
     /**
-     * Returns the retries that the actor stored when it was evicted. An earlier release leaves them in place, so one for a
-     * reminder counts only if that was due by then.
+     * Returns the retries that the actor stored when it was evicted. A stored retry may have outlived its
+     * attempt, so one for a reminder counts only if that was due by then.
      */
     public List<StoredRetry> retries() {
         return !hasOutbox() || outbox().retries().isEmpty()
@@ -388,19 +388,7 @@ public final class StateParts {
 
     /** Returns a snapshot that contains these parts, with the wake time and the format marker that they need. */
     public byte[] withPrefix(byte[] snapshot) {
-        return FormatGuard.withPrefix(snapshot, wakeMillis(), all, marker());
-    }
-
-    private FormatGuard.Marker marker() {
-        if (hasRequests() && new SagaNotes(this).needsMarker()) {
-            return FormatGuard.Marker.SAGA_OBLIGATIONS;
-        }
-        for (var part : all) {
-            if (part != null && part.needsNewestMarker()) {
-                return FormatGuard.Marker.DELIVERY_TERMS;
-            }
-        }
-        return FormatGuard.Marker.NONE;
+        return FormatGuard.withPrefix(snapshot, wakeMillis(), all);
     }
 
     /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
@@ -467,7 +455,7 @@ public final class StateParts {
     }
 
     private @Nullable PartChanges unlessEmpty(byte[] @Nullable [] values, boolean needsEntry) {
-        var changes = new PartChanges(values, wakeMillis(), needsEntry, marker());
+        var changes = new PartChanges(values, wakeMillis(), needsEntry);
         return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param signature the signature of the type that was written
  * @param bytes the encoded message
  * @param terms the terms of the effect that carries the message; null for any other message, for a repeating reminder,
- *     and if an older version has stored the effect
+ *     and for an effect that was stored without terms
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredMessage(
@@ -32,12 +32,10 @@ public record StoredMessage(
         String signature,
         byte[] bytes,
         @Nullable DeliveryTerms terms) {
-    /** Precedes the type of a call in the outbox, so that older versions can't send it as a plain delivery. */
+    /** Precedes the type of a call in the outbox, which distinguishes it from a plain delivery. */
     private static final String CALL = "@call:";
 
-    /**
-     * Precedes the terms, which follow the message where older versions ignore them. No value begins with this byte.
-     */
+    /** Separates the message from its terms, which follow it. No value begins with this byte. */
     private static final byte TERMS = (byte) 0xc1;
 
     private static final int USUAL_TERMS_BYTES = 4;
@@ -66,11 +64,6 @@ public record StoredMessage(
 
     public StoredMessage withTerms(DeliveryTerms decided) {
         return new StoredMessage(type, signature, bytes, decided);
-    }
-
-    /** Whether older versions must refuse a state that contains this message. */
-    boolean needsTerms() {
-        return terms != null && terms.kind().needsTerms();
     }
 
     /** Returns this message as the outbox stores a call. */

@@ -61,8 +61,6 @@ final class ActiveSegment {
     private int rejectedBytes;
 
     private long written;
-    /** The last segment that may contain entries with a {@link WakeTime}, or 0 if there is none. */
-    private long lastWakeTimeSegment;
 
     /** A buffered record. Copies, and pieces that don't complete their entry, have no receipt. */
     private record Staged(
@@ -91,9 +89,6 @@ final class ActiveSegment {
         crcBefore = lastCrc;
         int bufferBytes = Math.min(BATCH_BYTES, spare.size());
         buffer = ByteBuffer.allocateDirect(Math.max(index.longestRecord(bufferBytes), bufferBytes));
-        for (var each : segments) {
-            lastWakeTimeSegment = each.format() == Segment.WAKE_TIME_FORMAT ? each.number() : lastWakeTimeSegment;
-        }
     }
 
     FileWatch watch() {
@@ -133,7 +128,7 @@ final class ActiveSegment {
 
     /** Reserves space for a copy of an existing record and adds the copy to the batch. */
     void copy(IndexedKey indexed, ByteBuffer body) throws IOException {
-        reserve(RecordFormat.HEADER_BYTES + body.remaining(), WakeTime.isIn(RecordFormat.payload(body)));
+        reserve(RecordFormat.HEADER_BYTES + body.remaining());
         int start = buffer.position();
         RecordFormat.putCopy(buffer, body);
         stage(indexed, start, null, WAKE_TIME_UNCHANGED);
@@ -179,31 +174,13 @@ final class ActiveSegment {
     }
 
     /** Ensures that a record of this size fits, starting a new batch or segment if necessary. */
-    private void reserve(int bytes) throws IOException {
+    void reserve(int bytes) throws IOException {
         if (freeBytes() < bytes + RecordFormat.DROP_BYTES) {
             roll();
         }
         if (buffer.remaining() < bytes) {
             writeBatch();
         }
-    }
-
-    /**
-     * Like {@link #reserve(int)}, but puts a record with a wake time into a segment whose format older versions of
-     * Casty reject. Later segments keep that format for as long as such records exist, so that compaction can copy them
-     * even when the disk is full.
-     */
-    void reserve(int bytes, boolean hasWakeTime) throws IOException {
-        if (hasWakeTime) {
-            boolean needsNewFormat = segments.isEmpty() || segments.getLast().format() != Segment.WAKE_TIME_FORMAT;
-            lastWakeTimeSegment =
-                    needsNewFormat ? nextNumber() : segments.getLast().number();
-            if (needsNewFormat) {
-                roll();
-            }
-        }
-        reserve(bytes);
-        lastWakeTimeSegment = hasWakeTime ? segments.getLast().number() : lastWakeTimeSegment;
     }
 
     /** Writes and syncs the batch, and completes its receipts. */
@@ -349,10 +326,7 @@ final class ActiveSegment {
             sealed = true;
         }
         long number = nextNumber();
-        boolean hasWakeTime = lastWakeTimeSegment > 0
-                && (lastWakeTimeSegment == number
-                        || lastWakeTimeSegment >= segments.getFirst().number());
-        segments.add(spare.use(number, hasWakeTime ? Segment.WAKE_TIME_FORMAT : Segment.FIRST_FORMAT));
+        segments.add(spare.use(number));
         batchOffset = Segment.HEADER_BYTES;
         lastCrc = Segment.firstCrc(number);
         crcBefore = lastCrc;

@@ -8,7 +8,6 @@ import dev.casty.journal.JournalFullException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.file.disk.FilesChangedException;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.IndexedKey;
@@ -190,7 +189,7 @@ final class LogWriter {
                     + " bytes in this file journal, but take " + bytes);
         }
         try {
-            reserve((int) bytes, group.stream().anyMatch(each -> WakeTime.isIn(each.payload())));
+            reserve((int) bytes);
             return null;
         } catch (JournalFullException e) {
             return e;
@@ -237,7 +236,7 @@ final class LogWriter {
     private void putEntry(
             IndexedKey indexed, Entry.Kind kind, long sequence, byte[] key, byte[] payload, @Nullable Receipt receipt)
             throws IOException {
-        reserve((int) RecordFormat.bytes(key, payload), WakeTime.isIn(payload));
+        reserve((int) RecordFormat.bytes(key, payload));
         active.putEntry(indexed, kind, sequence, key, payload, receipt);
     }
 
@@ -246,14 +245,14 @@ final class LogWriter {
         var remaining = ByteBuffer.wrap(append.payload());
         for (int piece = 0; remaining.hasRemaining(); piece++) {
             int length = Math.min(maxBytes, remaining.remaining());
-            reserve(overhead + length, piece == 0 && WakeTime.isIn(append.payload()));
+            reserve(overhead + length);
             active.putPiece(indexed, append, sequence, piece, remaining, length);
         }
     }
 
     /** Reserves space for a record, while keeping enough free to compact the oldest segment. */
-    private void reserve(int bytes, boolean hasWakeTime) throws IOException {
-        active.reserve(bytes, hasWakeTime);
+    private void reserve(int bytes) throws IOException {
+        active.reserve(bytes);
         if (!spare.isComplete() && active.freeBytes() - bytes < compaction.requiredBytes()) {
             spare.complete(active.nextNumber());
         }

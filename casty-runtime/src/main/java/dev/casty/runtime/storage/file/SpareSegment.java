@@ -116,7 +116,7 @@ final class SpareSegment implements Closeable {
             int count = Math.min(zeros.capacity(), size - filled);
             open.write(zeros.clear().limit(count), filled);
             if (filled + count == size) {
-                open.write(Segment.header(number, Segment.FIRST_FORMAT), 0);
+                open.write(Segment.header(number, Segment.FORMAT), 0);
             }
             filled += count;
             return open;
@@ -157,27 +157,14 @@ final class SpareSegment implements Closeable {
     }
 
     /** Renames the completed spare into a segment. The next spare then starts empty. */
-    Segment use(long number, int format) throws IOException {
-        if (format != Segment.FIRST_FORMAT) {
-            writeHeader(number, format);
-        }
+    Segment use(long number) throws IOException {
         storage.rename(NAME, Segment.name(number));
         storage.force();
-        var segment = new Segment(storage, number, open(), size, format);
+        var segment = new Segment(storage, number, open(), size);
         file = null;
         filled = 0;
         complete = false;
         return segment;
-    }
-
-    private void writeHeader(long number, int format) throws IOException {
-        var open = open();
-        try {
-            open.write(Segment.header(number, format), 0);
-        } catch (DiskFullException e) {
-            throw diskFull(number, e);
-        }
-        open.force();
     }
 
     @Override

@@ -2,12 +2,17 @@ package dev.casty.runtime.durable.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.codec.Packer;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import dev.casty.runtime.durable.inspection.StoredState;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FormatGuardTest {
     private static final byte[] EMPTY_MAP = {(byte) 0x80};
@@ -17,7 +22,7 @@ class FormatGuardTest {
         for (var key : keys) {
             parts[EntryWriter.partIndex(key)] = key;
         }
-        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts, FormatGuard.Marker.NONE);
+        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts);
     }
 
     private static String text(byte[] entry) {
@@ -49,18 +54,24 @@ class FormatGuardTest {
     }
 
     @Test
-    void theMarkerForCallsAndEventsHasAKeyThatOlderVersionsTakeForAField() {
+    void theMarkerForCallsAndEventsHasTheGuardKey() {
         assertThat(text(entry(WakeTime.NEVER, "@requests"))).containsSubsequence("calls and events)", "@guard");
     }
 
-    @Test
-    void aPartCanRequestTheNewestMarkerWhateverItsKey() {
-        var guarded =
-                FormatGuard.withPrefix(EMPTY_MAP, WakeTime.NEVER, new Object[0], FormatGuard.Marker.DELIVERY_TERMS);
+    @ParameterizedTest
+    @ValueSource(strings = {"(Casty with compensations and calls without a deadline)", "(Casty with saga obligations)"})
+    void aStoredMarkerThatIsNeverWrittenIsRecognizedAndSkipped(String name) {
+        var out = new Packer(Unpooled.buffer());
+        out.packMapHeader(2);
+        out.packString("@type");
+        out.packString(name);
+        out.packString("@guard");
+        out.packNil();
+        var guarded = WakeTime.put(1234, ByteBufUtil.getBytes(out.buffer().writeBytes(EMPTY_MAP)));
 
         assertThat(FormatGuard.isIn(guarded)).isTrue();
-        assertThat(text(guarded))
-                .containsSubsequence("(Casty with compensations and calls without a deadline)", "@guard");
+        assertThat(FormatGuard.isMarker(name)).isTrue();
+        assertThat(ReservedFields.withoutPrefix(guarded)).isEqualTo(EMPTY_MAP);
         assertThat(new StoredState().add(guarded).fields()).isEmpty();
     }
 

@@ -15,7 +15,7 @@ class CallTableTest {
         table.add(call);
         assertThat(table.waitingBytes()).as("in transit").isZero();
 
-        table.promise(call, 0);
+        table.promise(call);
         assertThat(table.waitingBytes()).isBetween(1_000L, 2_000L);
 
         table.resolve(call, new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", new byte[50_000]), ""));

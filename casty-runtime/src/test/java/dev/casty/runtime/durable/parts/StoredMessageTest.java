@@ -3,19 +3,13 @@ package dev.casty.runtime.durable.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.codec.Packer;
-import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
-import dev.casty.runtime.durable.format.EntryWriter;
-import dev.casty.runtime.durable.format.FormatGuard;
-import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.spi.RetrySettings;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class StoredMessageTest {
     /** A binary value whose content looks like terms. */
@@ -31,12 +25,8 @@ class StoredMessageTest {
         return new Unpacker(out.buffer());
     }
 
-    private static StoredMessage ofKind(Kind kind) {
-        return MESSAGE.withTerms(new DeliveryTerms(kind, 3, RetrySettings.NONE, 0));
-    }
-
     @Test
-    void termsSurviveAVersionThatTakesThemForPartOfTheMessage() {
+    void termsSurviveACopyThatTakesThemForPartOfTheMessage() {
         var retry = RetrySettings.builder()
                 .maxAttempts(7)
                 .multiplier(1.5)
@@ -45,50 +35,18 @@ class StoredMessageTest {
                 .build();
         var terms = new DeliveryTerms(Kind.EVENT, 3, retry, -17);
 
-        var rewrittenByOlderVersion = StoredMessage.read(stored(MESSAGE.withTerms(terms)));
-        var read = StoredMessage.readWithTerms(stored(rewrittenByOlderVersion));
+        var copied = StoredMessage.read(stored(MESSAGE.withTerms(terms)));
+        var read = StoredMessage.readWithTerms(stored(copied));
 
         assertThat(read.bytes()).isEqualTo(VALUE);
         assertThat(read.terms()).usingRecursiveComparison().isEqualTo(terms);
     }
 
     @Test
-    void aMessageOfAnOlderVersionHasNoTerms() {
+    void aMessageThatWasStoredWithoutTermsHasNone() {
         var read = StoredMessage.readWithTerms(stored(MESSAGE));
 
         assertThat(read.bytes()).isEqualTo(VALUE);
         assertThat(read.terms()).isNull();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void onlyTheNewKindsMakeOlderVersionsRefuseTheStateAndOnlyWhileTheyArePending(Kind kind) {
-        var encoder = new StateEncoder(Surroundings.NONE);
-        var parts = new StateParts();
-        var entry = parts.outbox().add(parts.outbox().open(7, new byte[0], null), ofKind(kind));
-        boolean isNew = kind == Kind.COMPENSATION || kind == Kind.TO_EXISTING;
-
-        assertThat(parts.changes(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
-                .isEqualTo(isNew);
-        assertThat(parts.snapshot(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
-                .isEqualTo(isNew);
-        var recovered = new StateParts();
-        recovered.load(
-                EntryWriter.OUTBOX,
-                new Unpacker(Unpooled.wrappedBuffer(parts.outbox().snapshot(encoder))));
-        assertThat(recovered.outbox().needsNewestMarker()).isEqualTo(isNew);
-
-        parts.outbox().confirm(entry);
-        assertThat(parts.snapshot(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
-                .isFalse();
-    }
-
-    @Test
-    void aStashedCompensationMakesOlderVersionsRefuseTheState() {
-        var parts = new StateParts();
-        parts.stash().add(new DurableStash.Item("7-1", false, ofKind(Kind.COMPENSATION)));
-
-        assertThat(parts.changes(new StateEncoder(Surroundings.NONE)).marker() == FormatGuard.Marker.DELIVERY_TERMS)
-                .isTrue();
     }
 }

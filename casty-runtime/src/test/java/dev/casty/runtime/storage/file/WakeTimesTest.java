@@ -12,6 +12,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.Segment;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,27 +152,33 @@ class WakeTimesTest {
     }
 
     @Test
-    void onlyAJournalWithWakeTimesUsesTheSecondFormat() {
+    void newSegmentsHaveTheSecondFormat() {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
             append(journal, 1, 30, new byte[500]);
-            assertThat(formats(storage)).isNotEmpty().containsOnly(Segment.FIRST_FORMAT);
-            append(journal, 31, 31, WakeTime.put(5, new byte[500]));
-            assertThat(formats(storage)).contains(Segment.WAKE_TIME_FORMAT);
-        }
-        try (var journal = FileLog.open(storage.afterKill(), SEGMENT)) {
-            assertThat(due(journal, 5, 6, 1).keys()).containsExactly("/a");
+            assertThat(formats(storage)).isNotEmpty().containsOnly(Segment.FORMAT);
         }
     }
 
     @Test
-    void aJournalReturnsToTheFirstFormatOnceItsWakeTimesAreCompacted() {
+    void aSegmentOfTheFirstFormatIsContinuedAndTakesWakeTimes() throws IOException {
         var storage = new CrashingStorage();
         try (var journal = FileLog.open(storage, SEGMENT)) {
-            append(journal, 1, 1, WakeTime.put(5, new byte[500]));
-            assertThat(formats(storage)).containsOnly(Segment.WAKE_TIME_FORMAT);
-            append(journal, 2, 200, new byte[500]);
-            assertThat(formats(storage)).containsOnly(Segment.FIRST_FORMAT);
+            append(journal, 1, 1, new byte[500]);
+        }
+        try (var file = storage.open(Segment.name(1))) {
+            file.write(Segment.header(1, Segment.FIRST_FORMAT), 0);
+            file.force();
+        }
+
+        try (var journal = FileLog.open(storage, SEGMENT)) {
+            assertThat(journal.read("/a").sequence()).isOne();
+            append(journal, 2, 2, WakeTime.put(5, new byte[500]));
+            assertThat(formats(storage)).containsExactly(Segment.FIRST_FORMAT);
+        }
+
+        try (var journal = FileLog.open(storage.afterKill(), SEGMENT)) {
+            assertThat(due(journal, 5, 6, 1).keys()).containsExactly("/a");
         }
     }
 }

@@ -248,7 +248,7 @@ class CallsTest {
     }
 
     @Test
-    void olderVersionsFindAMarkerInEveryEntryWithTheNewParts() {
+    void everyEntryWithCallsOrRepliesHasAMarker() {
         run(Step.HOLD);
         simulation.advance(Duration.ofSeconds(1));
         simulation.close();

@@ -10,16 +10,15 @@ import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.calls.Applicant.Submit;
 import dev.casty.tests.calls.Approver.Decide;
 import dev.casty.tests.calls.Approver.Decision;
 import dev.casty.tests.fixtures.Storage;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +28,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests calls whose replies come from a later handler, and how long receivers keep replies. */
 @Slow
 class DeferredRepliesTest {
-    private static final String NEWEST_MARKER = "calls without a deadline";
-
     private final MemoryJournal journal = new MemoryJournal();
     private final Simulation simulation = Simulation.seeded(1, journal);
 
@@ -83,14 +80,6 @@ class DeferredRepliesTest {
         }
     }
 
-    private boolean hasNewestMarker(String key) {
-        simulation.close();
-        try (var open = journal.open()) {
-            return open.read(key).entries().stream()
-                    .anyMatch(each -> new String(each.payload(), StandardCharsets.ISO_8859_1).contains(NEWEST_MARKER));
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(Decision.class)
     void theDecisionReachesAPassivatedCallerAndIsThenReleased(Decision decision) {
@@ -133,10 +122,15 @@ class DeferredRepliesTest {
     }
 
     @Test
-    void aReplyThatAnOlderVersionHasNotAnnouncedIsFetchedWithinADay() {
+    void aStoredReplyThatLacksItsCallersAddressIsFetchedWhenTheCallerWakes() {
         submitAndWait(Duration.ofDays(30));
+        long simulatedMillis = simulation.system().clock().millis();
         simulation.close();
         OlderRelease.forgetCallers(journal, "/approver-bob");
+        OlderRelease.datePromises(
+                journal,
+                "/applicant-ada",
+                simulatedMillis + Duration.ofHours(23).toMillis());
 
         Simulation.run(2, journal, later -> {
             ApproverRef.of(later.system(), "bob").ask(new Decide(Decision.APPROVE));
@@ -145,6 +139,25 @@ class DeferredRepliesTest {
             assertThat(ApplicantRef.of(later.system(), "ada").ask(new Applicant.Results()))
                     .containsExactly("0: Done[reply=1]");
         });
+    }
+
+    @Test
+    void neitherSideOfAPromisedCallIsWokenBeforeItsDeadline() {
+        long deadline =
+                simulation.system().clock().millis() + Duration.ofDays(30).toMillis();
+        submitAndWait(Duration.ofDays(30));
+
+        assertThat(resultsAfter(Duration.ofMinutes(1))).isEmpty();
+        simulation.advance(Duration.ofMillis(100));
+
+        assertThat(inMemory()).as("only the caller, which was asked").isOne();
+        simulation.advance(Duration.ofMinutes(1));
+        simulation.close();
+        try (var open = journal.open()) {
+            assertThat(WakeTime.of(
+                            open.read("/applicant-ada").entries().getLast().payload()))
+                    .isBetween(deadline, deadline + 1_000);
+        }
     }
 
     @Test
@@ -204,17 +217,6 @@ class DeferredRepliesTest {
         assertThat(simulation.await(repair).repaired()).isOne();
         simulation.advance(Duration.ofMinutes(1));
         assertThat(inMemory()).isZero();
-    }
-
-    @Test
-    void onlyACallWithoutADeadlineMakesOlderVersionsRefuseItsActors() {
-        submitAndWait(Duration.ofDays(1));
-        ApplicantRef.of(simulation.system(), "eve").ask(new Submit("joe", 1, null));
-        simulation.advance(Duration.ofMinutes(1));
-
-        assertThat(Stream.of("/applicant-ada", "/approver-bob", "/applicant-eve", "/approver-joe")
-                        .filter(this::hasNewestMarker))
-                .containsExactly("/applicant-eve", "/approver-joe");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredReply;
 import java.util.List;
 import java.util.Objects;
 
@@ -23,6 +24,25 @@ final class OlderRelease {
             var stored = open.read(key);
             var parts = StateParts.read(stored.entries());
             parts.requests().all().forEach(each -> parts.requests().setCaller(each, ""));
+            var encoder = new StateEncoder(Surroundings.NONE);
+            var change = EntryWriter.write(Objects.requireNonNull(parts.changes(encoder)), encoder);
+            append(open, key, stored.sequence() + 1, change);
+        }
+    }
+
+    /** That release stores the time of each promise, and wakes the caller to check on it. */
+    static void datePromises(MemoryJournal journal, String key, long checkMillis) {
+        try (var open = journal.open()) {
+            var stored = open.read(key);
+            var parts = StateParts.read(stored.entries());
+            for (var each : List.copyOf(parts.calls().all())) {
+                parts.calls()
+                        .resolve(
+                                each,
+                                new StoredReply(
+                                        StoredReply.State.PENDING, each.reply().value(), "1700000000000"));
+            }
+            parts.calls().checkAt(checkMillis);
             var encoder = new StateEncoder(Surroundings.NONE);
             var change = EntryWriter.write(Objects.requireNonNull(parts.changes(encoder)), encoder);
             append(open, key, stored.sequence() + 1, change);

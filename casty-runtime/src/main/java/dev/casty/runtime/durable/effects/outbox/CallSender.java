@@ -55,7 +55,7 @@ public final class CallSender {
     final Activation activation;
     final CallTable table;
     final ReplyReleases releases;
-    final PromiseChecks checks;
+    final PromisedDeadlines deadlines;
     final CallEvidence evidence;
 
     /** Receives the delivery id of each call that has ended without an answer. */
@@ -79,7 +79,7 @@ public final class CallSender {
 
         releases = new ReplyReleases(activation);
         evidence = new CallEvidence(activation);
-        checks = new PromiseChecks(activation, open.values());
+        deadlines = new PromisedDeadlines(activation, open.values());
         recovered = table.all().stream().map(each -> new OpenCall(this, each)).toList();
         recovered.forEach(each -> open.put(each.id, each));
     }
@@ -294,7 +294,7 @@ public final class CallSender {
             calls.forEach(each -> each.resume(undelivered.get(each.id)));
         }
         if (recovered.isEmpty()) {
-            checks.runIfDue();
+            deadlines.runIfDue();
         }
     }
 
@@ -312,7 +312,7 @@ public final class CallSender {
     /** Sets the wake time for an actor that is being passivated. */
     public void beforePassivation() {
         if (recovered.isEmpty()) {
-            checks.beforePassivation();
+            deadlines.beforePassivation();
         }
     }
 }

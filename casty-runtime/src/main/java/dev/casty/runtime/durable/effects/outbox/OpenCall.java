@@ -152,8 +152,11 @@ final class OpenCall {
         }
         if (isPending()) {
             extendGrace(activation.nanoTime() + RECOVERY_GRACE_NANOS);
+            if (isPromised()) {
+                extendGrace(deadlineNanos + GRACE_NANOS);
+            }
             scheduleDeadline();
-            if (undelivered == null && !isPromised()) {
+            if (undelivered == null && !stored().isFirmlyPromised()) {
                 inquire();
             }
         } else if (sender.table.get(id) != null) {
@@ -245,16 +248,16 @@ final class OpenCall {
         }
     }
 
-    /** Between two polls, the call asks for a promise again, because its receiver may have been upgraded. */
+    /** Between two polls, the call asks for a promise again, because its receiver may since be able to announce. */
     private void deferred(boolean isPromised, boolean wasPolling) {
         extendGrace(deadlineNanos + GRACE_NANOS);
         polls = !isPromised && !wasPolling;
-        if (isPromised && !isPromised()) {
-            sender.table.promise(stored(), activation.wallMillis());
-            sender.checks.promised(this);
+        if (isPromised && !stored().isFirmlyPromised()) {
+            sender.table.promise(stored());
+            sender.deadlines.promised(this);
             sender.releases.commitSoon();
         } else if (!isPromised && isPromised()) {
-            sender.table.resolve(stored(), StoredReply.PENDING); // the receiver has moved to an older node
+            sender.table.resolve(stored(), StoredReply.PENDING); // the receiver has lost the address
             sender.releases.commitSoon();
         }
         if (polls) {

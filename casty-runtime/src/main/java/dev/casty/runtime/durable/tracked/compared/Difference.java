@@ -15,10 +15,9 @@ public sealed interface Difference {
     /** Edits can't express the change, or would outnumber the elements. */
     record Whole() implements Difference {}
 
-    /** {@code isLegacy} says whether Preview 5 can replay the edits. */
-    record Edits(Consumer<Packer> writer, boolean isLegacy) implements Difference {}
+    record Edits(Consumer<Packer> writer) implements Difference {}
 
-    static Difference of(EditLog<?> log, boolean isLegacy) {
-        return log.hasOverflowed() ? WHOLE : new Edits(log::write, isLegacy);
+    static Difference of(EditLog<?> log) {
+        return log.hasOverflowed() ? WHOLE : new Edits(log::write);
     }
 }

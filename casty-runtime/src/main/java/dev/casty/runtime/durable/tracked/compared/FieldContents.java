@@ -43,8 +43,8 @@ public final class FieldContents implements Recorder {
         return collection;
     }
 
-    /** Whether Preview 5 can replay edits for a field of this declared type. */
-    public boolean hasLegacyEdits() {
+    /** Whether the field is declared as a map, a set, a list or a deque, each of which has its own edits. */
+    public boolean hasOwnEdits() {
         return kind != Kind.OTHER;
     }
 

@@ -102,15 +102,14 @@ final class KeyDiff implements MapEdit.EntryCodec<Bytes, Bytes> {
                 || (hasDistinctKeys && (before.keys.hasDuplicates() || after.keys.hasDuplicates()))) {
             return Difference.WHOLE;
         }
-        boolean isLegacy = hasDistinctKeys && removed.stream().allMatch(before.keys::isEqualToItsCopy);
         var values = after.values;
         if (values == null) {
             IntFunction<Edit<Codec<Bytes>>> add = index -> new SetEdit.Add<>(key(after, index));
-            return Difference.of(log(Bytes.codec(), SetEdit.Remove::new, add), isLegacy);
+            return Difference.of(log(Bytes.codec(), SetEdit.Remove::new, add));
         }
         IntFunction<Edit<MapEdit.EntryCodec<Bytes, Bytes>>> put =
                 index -> new MapEdit.Put<>(key(after, index), new Bytes(values.encoded(index)));
-        return Difference.of(log(this, MapEdit.Remove::new, put), isLegacy);
+        return Difference.of(log(this, MapEdit.Remove::new, put));
     }
 
     private <C> EditLog<C> log(C codec, Function<Bytes, Edit<C>> removal, IntFunction<Edit<C>> addition) {

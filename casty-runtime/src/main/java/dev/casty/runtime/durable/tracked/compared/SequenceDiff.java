@@ -12,11 +12,9 @@ final class SequenceDiff {
 
     private final Elements after;
     private final EditLog<Codec<Bytes>> log = new EditLog<>(Bytes.codec(), null);
-    private boolean isLegacy;
 
     private SequenceDiff(Elements after) {
         this.after = after;
-        isLegacy = after.kind != FieldContents.Kind.OTHER;
     }
 
     static Difference of(Elements after, List<Alignment.Hunk> hunks) {
@@ -25,7 +23,7 @@ final class SequenceDiff {
         }
         var diff = new SequenceDiff(after);
         hunks.forEach(each -> diff.replace(each.newStart(), each.removed(), each.added()));
-        return Difference.of(diff.log, diff.isLegacy);
+        return Difference.of(diff.log);
     }
 
     /** The earlier hunks have been applied by then, so the position is the same in both versions. */
@@ -41,7 +39,6 @@ final class SequenceDiff {
         } else if (added == 0) {
             add(new IndexedEdit.Remove<>(IntStream.range(start, start + removed).toArray()));
         } else {
-            isLegacy = false; // a deque's own edits insert only at its ends
             replaceInList(start, removed, added);
         }
     }

@@ -14,10 +14,10 @@ import java.util.zip.CRC32C;
 public final class Segment implements Closeable {
     public static final int HEADER_BYTES = 24;
     private static final long MAGIC = 0x4341_5354_594a_0000L; // "CASTYJ", followed by two bytes for the version
-    /** The format of segments in which no entry has a {@link dev.casty.journal.WakeTime}. */
+    /** The format of new segments. */
+    public static final int FORMAT = 2;
+    /** Has the same records as {@link #FORMAT}, so a segment in this format is read and continued like any other. */
     public static final int FIRST_FORMAT = 1;
-    /** The same layout under a new number, so that versions of Casty that predate wake times reject the segment. */
-    public static final int WAKE_TIME_FORMAT = 2;
 
     private static final int VERSION_MASK = 0xffff;
     private static final String SUFFIX = ".segment";
@@ -31,15 +31,13 @@ public final class Segment implements Closeable {
     private final String name;
     private final StorageFile file;
     private final int size;
-    private int format;
 
-    public Segment(Storage storage, long number, StorageFile file, int size, int format) {
+    public Segment(Storage storage, long number, StorageFile file, int size) {
         this.storage = storage;
         this.number = number;
         name = name(number);
         this.file = file;
         this.size = size;
-        this.format = format;
     }
 
     /** Returns whether this is a canonical segment name. It must be, because segments are opened by number. */
@@ -75,7 +73,7 @@ public final class Segment implements Closeable {
                 throw new JournalException(storage.describe(name(number)) + " is damaged at offset 0: " + size
                         + " bytes is not a valid segment size. Restore it from a backup");
             }
-            return new Segment(storage, number, file, (int) size, FIRST_FORMAT); // readAll sets the format
+            return new Segment(storage, number, file, (int) size);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -102,7 +100,7 @@ public final class Segment implements Closeable {
         int at = differsAt(number, bytes);
         if (hasUnknownVersion(number, bytes)) {
             throw new JournalException(name + " was written by another version of Casty, in format " + version(bytes)
-                    + "; this version reads formats " + FIRST_FORMAT + " and " + WAKE_TIME_FORMAT
+                    + "; this version reads formats " + FIRST_FORMAT + " and " + FORMAT
                     + ". Nothing was changed. Use the version that wrote it");
         } else if (at >= 0) {
             throw new JournalException(
@@ -127,7 +125,7 @@ public final class Segment implements Closeable {
     }
 
     private static boolean isKnown(int version) {
-        return version == FIRST_FORMAT || version == WAKE_TIME_FORMAT;
+        return version == FIRST_FORMAT || version == FORMAT;
     }
 
     private static int version(ByteBuffer bytes) {
@@ -147,10 +145,6 @@ public final class Segment implements Closeable {
         return size;
     }
 
-    public int format() {
-        return format;
-    }
-
     public String describe() {
         return storage.describe(name(number));
     }
@@ -161,8 +155,7 @@ public final class Segment implements Closeable {
                 ? ByteBuffer.allocateDirect(size)
                 : reused.clear().limit(size);
         readFully(bytes, 0);
-        format = version(bytes.flip());
-        return bytes;
+        return bytes.flip();
     }
 
     /** Fills a buffer whose position is 0 with the bytes at this offset. */

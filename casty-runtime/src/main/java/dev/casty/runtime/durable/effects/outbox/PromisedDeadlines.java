@@ -8,24 +8,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the wake time of a caller whose calls have deadlines and promised replies, and now and then asks for those
- * replies. Confined to the actor's thread.
- *
- * <p>The checks are needed because an older version can take over the receiver of such a call, and then stores its
- * reply without announcing it. They follow at doubling intervals while the caller is in memory, and about once a day
- * after that. Calls without a deadline need none, because older versions refuse their receivers' states.
+ * Keeps the wake time of a caller at the first deadline of its calls with promised replies. Such calls need no running
+ * actor until then. Confined to the actor's thread.
  */
-final class PromiseChecks {
-    private static final long FIRST_MILLIS = 10_000;
-
-    /** Almost 23 hours. */
-    private static final long LONGEST_MILLIS = FIRST_MILLIS << 13;
-
-    /**
-     * A new activation makes the checks that have become due within this time, since it may have been woken for them.
-     */
-    private static final long RECENT_MILLIS = 60_000;
-
+final class PromisedDeadlines {
     /** Limits how often all calls are visited. */
     private static final long MIN_PAUSE_MILLIS = 1_000;
 
@@ -34,15 +20,13 @@ final class PromiseChecks {
     private final Activation activation;
     private final CallTable table;
     private final Collection<OpenCall> open;
-    private long lastRunMillis;
     private long nextRunMillis = WakeTime.NEVER;
 
     /** {@code open} is a view of the caller's calls. */
-    PromiseChecks(Activation activation, Collection<OpenCall> open) {
+    PromisedDeadlines(Activation activation, Collection<OpenCall> open) {
         this.activation = activation;
         this.open = open;
         table = activation.parts.calls();
-        lastRunMillis = activation.wallMillis() - RECENT_MILLIS;
         if (table.wakeMillis() != WakeTime.NEVER) {
             nextRunMillis = 0;
         }
@@ -50,8 +34,7 @@ final class PromiseChecks {
 
     void promised(OpenCall call) {
         if (call.hasDeadline) {
-            long now = activation.wallMillis();
-            nextRunMillis = Math.min(nextRunMillis, Math.min(now + FIRST_MILLIS, deadlineOf(call, now)));
+            nextRunMillis = Math.min(nextRunMillis, deadlineOf(call, activation.wallMillis()));
             table.checkAt(nextRunMillis);
         }
     }
@@ -65,12 +48,8 @@ final class PromiseChecks {
         var calls = promisedWithDeadline();
         long next = WakeTime.NEVER;
         for (var call : calls) {
-            if (checkAfter(lastRunMillis, call, FIRST_MILLIS) <= now) {
-                call.inquire();
-            }
-            next = Math.min(next, Math.min(checkAfter(now, call, FIRST_MILLIS), deadlineOf(call, now)));
+            next = Math.min(next, deadlineOf(call, now));
         }
-        lastRunMillis = now;
         nextRunMillis = Math.max(next, now + MIN_PAUSE_MILLIS);
         if (!calls.isEmpty()) {
             table.checkAt(nextRunMillis);
@@ -88,7 +67,7 @@ final class PromiseChecks {
             if (Math.abs(deadline - call.stored().deadlineMillis()) > CLOCK_TOLERANCE_MILLIS) {
                 table.moveDeadline(call.stored(), deadline);
             }
-            next = Math.min(next, Math.min(checkAfter(now, call, LONGEST_MILLIS), deadline));
+            next = Math.min(next, deadline);
         }
         if (next != WakeTime.NEVER) {
             table.checkAt(next);
@@ -106,18 +85,5 @@ final class PromiseChecks {
 
     private static long deadlineOf(OpenCall call, long nowMillis) {
         return nowMillis + TimeUnit.NANOSECONDS.toMillis(call.nanosLeft());
-    }
-
-    /** Returns the first check of a call after a time. The schedule depends only on the stored time of the promise. */
-    private static long checkAfter(long millis, OpenCall call, long firstMillis) {
-        long promised = call.stored().promisedMillis();
-        long age = millis - promised;
-        if (age < firstMillis) {
-            return promised + firstMillis;
-        }
-        return promised
-                + (age < LONGEST_MILLIS
-                        ? 2 * FIRST_MILLIS * Long.highestOneBit(age / FIRST_MILLIS)
-                        : LONGEST_MILLIS * (age / LONGEST_MILLIS + 1));
     }
 }
