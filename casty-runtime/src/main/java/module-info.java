@@ -10,6 +10,7 @@ module dev.casty {
     requires static transitive java.sql;
     requires static jdk.httpserver;
     requires static jdk.jfr;
+    requires static jdk.management;
 
     exports dev.casty;
     exports dev.casty.backup;

@@ -3,8 +3,7 @@ package dev.casty.runtime.dispatch;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
-import javax.management.Attribute;
-import javax.management.ObjectName;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * <p>A virtual thread is pinned to its carrier while it loads or initializes a class. If pinned threads occupy all
  * carriers and wait for a lock whose holder is a virtual thread without one, none of them ever runs. Class loaders and
  * loggers have such locks, and one or two carriers are easily filled. Compensation workers don't help, because they would
- * wait for the same lock. The scheduler can be resized since JDK 24.
+ * wait for the same lock.
  *
  * <p>Used by the {@link WorkerMonitor}'s thread.
  */
@@ -23,10 +22,8 @@ final class CarrierRescue {
     /** The scheduler starts a carrier only when it adds a task to a queue that is empty or has to grow. */
     private static final int TASKS_TO_SIGNAL = 1_024;
 
-    private static final int FIRST_RESIZABLE_RELEASE = 24;
-
     private final Collection<Worker> workers;
-    private boolean isPossible = Runtime.version().feature() >= FIRST_RESIZABLE_RELEASE;
+    private boolean isPossible = true;
     private long lastCheck = System.nanoTime();
     private int extraCarriers;
     private boolean hasLogged;
@@ -89,7 +86,7 @@ final class CarrierRescue {
         try {
             Scheduler.changeParallelism(by);
             extraCarriers += by;
-        } catch (RuntimeException | LinkageError unavailable) { // a runtime image may lack the management modules
+        } catch (RuntimeException | LinkageError unavailable) { // a runtime image may lack the module jdk.management
             isPossible = false;
         }
     }
@@ -107,14 +104,8 @@ final class CarrierRescue {
     /** Has the references to the optional module. It is loaded in advance, because the class loader may be blocked later. */
     private static final class Scheduler {
         static synchronized void changeParallelism(int by) {
-            try {
-                var server = ManagementFactory.getPlatformMBeanServer();
-                var name = new ObjectName("jdk.management:type=VirtualThreadScheduler");
-                server.setAttribute(
-                        name, new Attribute("Parallelism", (Integer) server.getAttribute(name, "Parallelism") + by));
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
+            var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+            scheduler.setParallelism(scheduler.getParallelism() + by);
         }
     }
 }

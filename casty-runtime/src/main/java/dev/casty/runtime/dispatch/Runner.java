@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * The per-thread context of a thread that runs tasks. It tells code which task the current thread is running, and
  * caches objects for reuse between tasks.
  */
-// The API check of Preview 1 loads this class by name, as a superclass in that release's test kit.
 public abstract class Runner {
     private static final ThreadLocal<@Nullable Runner> CURRENT = new ThreadLocal<>();
     /**

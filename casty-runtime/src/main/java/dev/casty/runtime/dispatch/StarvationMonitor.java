@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when handlers occupy all carrier threads, and compensates with workers on platform threads. A handler
- * occupies its carrier during a long computation, file or process I/O, native code and, before JDK 24, while it blocks
- * inside {@code synchronized}. Virtual threads are never preempted, and there is one carrier per core. If no worker
- * makes progress while work is waiting, platform threads take over, and the operating system time-slices them.
+ * occupies its carrier during a long computation, file or process I/O, native code and class initialization. Virtual
+ * threads are never preempted, and there is one carrier per core. If no worker makes progress while work is waiting,
+ * platform threads take over, and the operating system time-slices them.
  *
  * <p>There are then more threads than cores, so each round of compensation waits longer than the last: handlers that
  * compute for a few milliseconds finish sooner in sequence. The wait is short if recent handlers ran for a long time;

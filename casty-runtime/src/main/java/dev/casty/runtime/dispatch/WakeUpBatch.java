@@ -2,7 +2,6 @@ package dev.casty.runtime.dispatch;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Defers the wake-ups that a batch of deliveries causes until the batch ends, for example for all messages in one
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * until it ends.
  */
 public final class WakeUpBatch {
-    private static final ThreadLocal<@Nullable WakeUpBatch> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<WakeUpBatch> CURRENT = ScopedValue.newInstance();
     /** Whether any batch has ever run. Not volatile, because a thread only needs to see its own write. */
     private static boolean inUse;
 
@@ -22,11 +21,9 @@ public final class WakeUpBatch {
     /** Runs the deliveries, then the deferred wake-ups. */
     public void run(Runnable deliveries) {
         inUse = true;
-        CURRENT.set(this);
         try {
-            deliveries.run();
+            ScopedValue.where(CURRENT, this).run(deliveries);
         } finally {
-            CURRENT.remove();
             flush();
         }
     }
@@ -40,24 +37,22 @@ public final class WakeUpBatch {
 
     /** Whether the current thread is in a batch. Callers check this to avoid allocating a task for {@link #flush}. */
     public static boolean isOpen() {
-        return inUse && CURRENT.get() != null;
+        return inUse && CURRENT.isBound();
     }
 
     /** Runs a wake-up at the end of the current thread's batch, or immediately if there is no batch. */
     public static void wake(Runnable wakeUp) {
-        var current = inUse ? CURRENT.get() : null;
-        if (current == null) {
-            wakeUp.run();
+        if (isOpen()) {
+            CURRENT.get().deferred.add(wakeUp);
         } else {
-            current.deferred.add(wakeUp);
+            wakeUp.run();
         }
     }
 
     /** Runs the wake-ups that the current thread's batch has deferred so far. */
     public static void flushCurrent() {
-        var current = CURRENT.get();
-        if (current != null) {
-            current.flush();
+        if (isOpen()) {
+            CURRENT.get().flush();
         }
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.slf4j.LoggerFactory;
 
 /**
  * The background thread that watches a pool's workers and keeps blocked or slow handlers from stalling other actors. It
@@ -41,8 +40,6 @@ final class WorkerMonitor implements Runnable {
     private static final int QUIET_TICKS = 100;
     /** The number of consecutive unsuccessful checks after which the sentinel exits. */
     private static final int SENTINEL_CHECKS = 200;
-    /** Before this release, blocking inside synchronized pins the carrier thread (JEP 491). */
-    private static final int RELEASE_WITHOUT_PINNING = 24;
 
     private final WorkerPool pool;
     private final Thread thread;
@@ -71,14 +68,6 @@ final class WorkerMonitor implements Runnable {
     }
 
     void start() {
-        if (Runtime.version().feature() < RELEASE_WITHOUT_PINNING) {
-            LoggerFactory.getLogger(WorkerMonitor.class)
-                    .info(
-                            "On JDK {}, a handler that blocks inside synchronized pins a platform thread. JDK {} and"
-                                    + " later don't have this limitation",
-                            Runtime.version().feature(),
-                            RELEASE_WITHOUT_PINNING);
-        }
         thread.start();
     }
 

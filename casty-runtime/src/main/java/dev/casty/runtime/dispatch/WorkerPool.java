@@ -50,7 +50,7 @@ public final class WorkerPool implements Dispatcher {
     /** Yields before a waiting virtual thread parks. One of the threads it yields to may produce the reply. */
     private static final int WAITING_YIELDS = 4;
     /** The closed pool whose remaining tasks the current thread is running. */
-    private static final ThreadLocal<@Nullable WorkerPool> DRAINING = new ThreadLocal<>();
+    private static final ScopedValue<WorkerPool> DRAINING = ScopedValue.newInstance();
 
     private final AtomicReferenceArray<Worker> active;
     private final Queue<Task> shared = new ConcurrentLinkedQueue<>();
@@ -437,18 +437,14 @@ public final class WorkerPool implements Dispatcher {
      * Uses the caller's thread, because no worker is left.
      */
     private void runLeftovers() {
-        var outer = DRAINING.get();
-        if (outer == this) {
+        if (DRAINING.isBound() && DRAINING.get() == this) {
             return; // the loop in the outer call will run the new task
         }
-        DRAINING.set(this);
-        try {
+        ScopedValue.where(DRAINING, this).run(() -> {
             for (var task = pollShared(); task != null; task = pollShared()) {
                 runLeftover(task);
             }
-        } finally {
-            DRAINING.set(outer);
-        }
+        });
     }
 
     private static void runLeftover(Task task) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param hops the number of handlers that have passed the mark on
  */
 public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
-    /** Earlier versions ignore this header. */
     private static final String HEADER = "casty.origin";
 
     private static final Pattern VALUE =
@@ -23,7 +22,7 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
     /** An actor that keeps sending messages to itself must not carry a mark forever. */
     private static final int MAX_HOPS = 16;
 
-    private static final ThreadLocal<@Nullable OriginMark> OF_CALLBACK = new ThreadLocal<>();
+    private static final ScopedValue<@Nullable OriginMark> OF_CALLBACK = ScopedValue.newInstance();
 
     /** Saves other programs a lookup for each send. A thread that has a mark has also seen this write. */
     private static final class InUse {
@@ -44,17 +43,15 @@ public record OriginMark(RepeatableTurn turn, boolean isStrict, int hops) {
 
     /** Runs the callbacks of an ask's future, whose messages get the mark of that ask. */
     public static void runCallbacks(@Nullable OriginMark mark, Runnable callbacks) {
-        var outer = OF_CALLBACK.get();
-        OF_CALLBACK.set(mark);
-        try {
-            callbacks.run();
-        } finally {
-            OF_CALLBACK.set(outer);
+        if (mark == ofCallback()) {
+            callbacks.run(); // most asks have no mark, and a binding allocates
+        } else {
+            ScopedValue.where(OF_CALLBACK, mark).run(callbacks);
         }
     }
 
     public static @Nullable OriginMark ofCallback() {
-        return isInUse() ? OF_CALLBACK.get() : null;
+        return isInUse() && OF_CALLBACK.isBound() ? OF_CALLBACK.get() : null;
     }
 
     public boolean isEnforced() {

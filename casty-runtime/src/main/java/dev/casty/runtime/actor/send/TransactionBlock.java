@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.spi.OnceKey;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  * {@code within(tx)}, and would either wait for the transaction's own hold or survive its abort.
  */
 public final class TransactionBlock {
-    private static final ThreadLocal<@Nullable TransactionBlock> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<@Nullable TransactionBlock> CURRENT = ScopedValue.newInstance();
 
-    /** Saves other programs the lookup. It need not be volatile, because only a thread that has set it depends on it. */
+    /** Saves other programs the lookup. It need not be volatile, because only a thread that has written it depends on it. */
     private static boolean isInUse;
+
+    /** The subtasks of a structured task scope inherit scoped values, but are no part of the block. */
+    private final Thread thread = Thread.currentThread();
 
     /** A simulation may run another task on a thread that waits. */
     private final @Nullable Task task = Runner.currentTask();
@@ -27,13 +31,16 @@ public final class TransactionBlock {
         this.holdParticipants = holdParticipants;
     }
 
-    public static void enter(Runnable holdParticipants) {
+    /** Runs a block. {@code holdParticipants} is called before each of its queries; see {@link #beforeQuery}. */
+    public static <T extends @Nullable Object> T run(Runnable holdParticipants, Supplier<T> block) {
         isInUse = true;
-        CURRENT.set(new TransactionBlock(holdParticipants));
+        return ScopedValue.where(CURRENT, new TransactionBlock(holdParticipants))
+                .call(block::get);
     }
 
-    public static void leave() {
-        CURRENT.remove();
+    /** Runs code that a block has called without the block's restrictions. */
+    public static <T extends @Nullable Object> T outside(Supplier<T> code) {
+        return ScopedValue.where(CURRENT, null).call(code::get);
     }
 
     public static boolean isRunning() {
@@ -41,8 +48,10 @@ public final class TransactionBlock {
     }
 
     private static @Nullable TransactionBlock current() {
-        var block = isInUse ? CURRENT.get() : null;
-        return block != null && block.task == Runner.currentTask() ? block : null;
+        var block = isInUse && CURRENT.isBound() ? CURRENT.get() : null;
+        return block != null && block.thread == Thread.currentThread() && block.task == Runner.currentTask()
+                ? block
+                : null;
     }
 
     /**

@@ -1,28 +1,21 @@
 package dev.casty.runtime.actor.turn;
 
 import dev.casty.runtime.dispatch.Runner;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Callable;
 
 /** Tells code that a handler calls, such as a transaction, how the handler's message has arrived. */
 public final class CurrentWay {
-    private static final ThreadLocal<@Nullable Way> OUTSIDE_ACTORS = new ThreadLocal<>();
+    private static final ScopedValue<Way> OUTSIDE_ACTORS = ScopedValue.newInstance();
 
     private CurrentWay() {}
 
     /** Returns {@link Way#SEND} if the thread runs no handler. */
     public static Way get() {
-        return Runner.currentTask() instanceof Receiver actor
-                ? actor.input().way()
-                : Objects.requireNonNullElse(OUTSIDE_ACTORS.get(), Way.SEND);
+        return Runner.currentTask() instanceof Receiver actor ? actor.input().way() : OUTSIDE_ACTORS.orElse(Way.SEND);
     }
 
-    /** Marks a thread that is not an actor's as handling an effect, until {@link #leave}. */
-    public static void enterEffect() {
-        OUTSIDE_ACTORS.set(Way.EFFECT);
-    }
-
-    public static void leave() {
-        OUTSIDE_ACTORS.remove();
+    /** Runs the handler of an effect on a thread that is not an actor's. */
+    public static <T> T asEffect(Callable<T> handler) throws Exception {
+        return ScopedValue.where(OUTSIDE_ACTORS, Way.EFFECT).call(handler::call);
     }
 }

@@ -122,11 +122,9 @@ final class Coordinator implements TransactionTarget {
 
     private <T extends @Nullable Object> T inBlock(Function<Transaction, T> block) {
         isInBlock = true;
-        TransactionBlock.enter(this::holdForQuery);
         try {
-            return block.apply(this);
+            return TransactionBlock.run(this::holdForQuery, () -> block.apply(this));
         } finally {
-            TransactionBlock.leave();
             isInBlock = false;
         }
     }
@@ -165,14 +163,11 @@ final class Coordinator implements TransactionTarget {
 
     /** Lifts the block's restrictions for the coordinator's own requests, whose failure dooms the transaction. */
     private @Nullable Object outsideBlock(Supplier<@Nullable Object> requests) {
-        TransactionBlock.leave();
         try {
-            return requests.get();
+            return TransactionBlock.outside(requests);
         } catch (RuntimeException e) {
             doom = e;
             throw e;
-        } finally {
-            TransactionBlock.enter(this::holdForQuery);
         }
     }
 

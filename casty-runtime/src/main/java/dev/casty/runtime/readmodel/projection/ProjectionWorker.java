@@ -160,13 +160,7 @@ final class ProjectionWorker {
             last = PendingEvent.of(record, partitions);
             applied++;
             failures.handling(last);
-            LogStore.Handling handling;
-            CurrentWay.enterEffect();
-            try {
-                handling = handler.handle(partitions, record, connection);
-            } finally {
-                CurrentWay.leave();
-            }
+            var handling = CurrentWay.asEffect(() -> handler.handle(partitions, record, connection));
             if (!(handling instanceof LogStore.Handling.Applied)) {
                 last = previous;
                 applied--;

@@ -1,7 +1,5 @@
 package dev.casty.tests.dispatch;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
@@ -47,7 +45,6 @@ class CarrierDeadlockTest {
     @Test
     @Slow
     void aLockWhoseHolderHasNoCarrierBlocksNothingForGood() throws IOException, InterruptedException {
-        assumeTrue(Runtime.version().feature() >= 24, "the scheduler can be resized");
         Jvm.of(CarrierDeadlockTest.class, "-Djdk.virtualThreadScheduler.parallelism=1")
                 .run()
                 .requireSuccess();

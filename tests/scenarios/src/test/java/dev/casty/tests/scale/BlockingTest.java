@@ -77,17 +77,12 @@ class BlockingTest {
 
     @Test
     void waitingOnAMonitorOrAQueueDelaysNoOtherActor() throws InterruptedException {
-        // Before JDK 24, waiting inside synchronized pins a carrier thread (which is logged), so use fewer monitors
-        // than cores.
-        int monitors = Runtime.version().feature() >= 24 ? 200 : 1;
-        var begun = new CountDownLatch(monitors + 200);
+        var begun = new CountDownLatch(2 * 200);
         var monitor = new Object();
         BlockingQueue<String> queue = new LinkedBlockingQueue<>();
         var other = system.actor(WaiterRef.spec());
         for (int i = 0; i < 200; i++) {
-            if (i < monitors) {
-                system.actor(WaiterRef.spec()).send(new Waiter.WaitOn(monitor, begun));
-            }
+            system.actor(WaiterRef.spec()).send(new Waiter.WaitOn(monitor, begun));
             system.actor(WaiterRef.spec()).send(new Waiter.Take(queue, begun));
         }
         assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
