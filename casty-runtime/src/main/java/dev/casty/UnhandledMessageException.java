@@ -26,10 +26,7 @@ public final class UnhandledMessageException extends AskException {
         unprocessed = !mayHaveBeenProcessed;
     }
 
-    /**
-     * Returns {@code false} unless a handler of an earlier behavior had stashed the message, or the actor is on a node
-     * with an older version of Casty, which doesn't report that.
-     */
+    /** Returns {@code false} unless a handler of an earlier behavior had stashed the message. */
     @Override
     public boolean mayHaveBeenProcessed() {
         return !unprocessed;

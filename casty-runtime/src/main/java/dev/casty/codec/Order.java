@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * after deserialization. The same applies to {@code BigDecimal} keys in natural order, which is inconsistent with
  * {@code equals}.
  *
- * <p>Such a collection is <em>marked</em> by a 32-bit header, although its size would fit in a shorter one. A collection
- * that needs that header anyway is marked by an oversized header of its first key: 32 bits for a string, and 16 bits for
- * the array of a decimal. Versions that predate a mark read the collection like any other.
+ * <p>Such a collection is <em>marked</em> by a 32-bit header, although its size would fit in a shorter one. A
+ * collection that needs that header anyway is marked by an oversized header of its first key: 32 bits for a string, and
+ * 16 bits for the array of a decimal. To another MessagePack reader, it is a collection like any other.
  */
 final class Order {
     static final Comparator<String> IGNORING_CASE = String.CASE_INSENSITIVE_ORDER;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param receiver the path of the actor that has to handle the message
  * @param message the message's class name, such as {@code "Gateway.Charge"}
  * @param since when a dead letter was given up, or when a reminder is due. For other effects it is the earliest time at
- *     which the node knows them to have been pending. Null if an earlier version of Casty did not record it
+ *     which the node knows them to have been pending. Null if a stored dead letter has no time
  * @param attempts the number of unsuccessful attempts; except for a dead letter, only those on this node
  * @param lastError the cause of the last failure, truncated; empty if there was none
  * @since 0.1.0

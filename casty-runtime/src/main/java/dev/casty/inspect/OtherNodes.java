@@ -21,8 +21,8 @@ public interface OtherNodes {
 
     /**
      * Sends a request to another node. The future completes within 5 s, on an unspecified thread. It fails with an
-     * {@link IllegalStateException} if the node is not a member, runs a version of Casty that doesn't support these
-     * requests, or doesn't respond in time, for example because it has not called {@link #answer}.
+     * {@link IllegalStateException} if the node is not a member, or doesn't respond in time, for example because it has
+     * not called {@link #answer}.
      *
      * @param node the node's address
      * @param question the request; must not exceed 16 KiB in UTF-8

@@ -52,9 +52,7 @@ public final class WakeTime {
                 .array();
     }
 
-    /**
-     * Returns whether a payload starts with a wake time. Versions that predate wake times must not read such a payload.
-     */
+    /** Returns whether a payload starts with a wake time. */
     public static boolean isIn(byte[] payload) {
         return payload.length >= BYTES
                 && (long) LONG.get(payload, 0) == FIRST

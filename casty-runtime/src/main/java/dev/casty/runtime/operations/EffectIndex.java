@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * The unfinished effects and dead letters of the actors that one node owns, in memory. Reminders that merely wait for
  * their time are left out, so its size depends on the number of problems and not on the number of actors.
  *
- * <p>The index is derived from the states and is never stored, so it can't disagree with a backup, an offline tool or an
- * earlier version. It does nothing until it is refreshed. A refresh <i>scans</i> the shards that
- * the node has acquired since the last one, and <i>updates</i> the entries of the actors that have changed. Only
- * updates write to the index, and they run one at a time. Thread-safe.
+ * <p>The index is derived from the states and is never stored, so it can't disagree with a backup or an offline tool.
+ * It does nothing until it is refreshed. A refresh <i>scans</i> the shards that the node has acquired since the last
+ * one, and <i>updates</i> the entries of the actors that have changed. Only updates write to the index, and they run
+ * one at a time. Thread-safe.
  */
 final class EffectIndex {
     private static final int BATCH_SIZE = 256;

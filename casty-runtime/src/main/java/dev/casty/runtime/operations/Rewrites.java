@@ -61,10 +61,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
         });
     }
 
-    /**
-     * Has the relay of the outbox erase its messages for one receiver, and returns the problem if that fails. A node
-     * of an older version ignores the receiver, and only commits the relay's state.
-     */
+    /** Has the relay of the outbox erase its messages for one receiver, and returns the problem if that fails. */
     CompletableFuture<List<String>> eraseInOutbox(String receiver) {
         // A lookup by name also finds the class where the listings can't be enumerated.
         if (actors.classes().find(RELAY_CLASS) == null

@@ -263,7 +263,7 @@ public final class DeliveredMessage extends RepeatedAsk {
         }
     }
 
-    /** Every version of the sender retries this exception without counting it as a failure of the handler. */
+    /** The sender retries this exception without counting it as a failure of the handler. */
     private void reject(String reason) {
         handledBy = null;
         fail(() -> new MailboxFullException(asked().path() + " " + reason));

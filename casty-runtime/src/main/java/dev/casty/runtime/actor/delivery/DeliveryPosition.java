@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the id of the sender's sequence
  * @param number the delivery's number in it; 0 in the request to close the sequence
  * @param previous the number that must have been handled first, or 0 if there is none. For a resent dead letter it is
- *     the negated number that the delivery had at first. In a request to close the sequence it holds flags, which
- *     older versions forward but ignore
+ *     the negated number that the delivery had at first. In a request to close the sequence it holds flags
  * @param generation the journal generation in which the sender read its state; negative if it has none
- * @param terms null if an older version has sent the delivery, or if it never reaches a handler
+ * @param terms null if the delivery was sent without any, or if it never reaches a handler
  * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
  *     rejects every attempt that is still in transit
  * @param parking null unless the handler has a limit, and the sender can wait for it in storage

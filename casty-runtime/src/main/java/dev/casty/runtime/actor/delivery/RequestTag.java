@@ -5,10 +5,10 @@ package dev.casty.runtime.actor.delivery;
  * ask is answered with the handler's reply or with a {@link RequestStatus}.
  *
  * @param name the id or the source. A call is identified by its {@link DeliveryPosition}, and this is the caller's
- *     address in Base64, or {@link #POLLING_CALLER}. It is empty if the caller predates {@link CallSignal}s
+ *     address in Base64, or {@link #POLLING_CALLER}. It is empty in a withdrawal and in an inquiry that polls
  * @param number the position in the source, or the milliseconds left until a call's deadline. For an id, it is the
  *     caller's timeout in milliseconds if an earlier attempt may have been handled, its negation if this attempt may be
- *     shed, and otherwise 0. Earlier releases treat a negative number like 0
+ *     shed, and otherwise 0
  */
 public record RequestTag(Kind kind, String name, long number) {
     /** The ordinals are sent between nodes. */
@@ -22,7 +22,7 @@ public record RequestTag(Kind kind, String name, long number) {
         WITHDRAWAL,
         /** Asks for the reply to a call that was delivered earlier. It never reaches a handler. */
         INQUIRY,
-        /** A kind of its own, so that older versions reject it rather than forget its reply too early. */
+        /** A call whose reply the receiver keeps until the caller releases it. */
         CALL_WITHOUT_DEADLINE
     }
 

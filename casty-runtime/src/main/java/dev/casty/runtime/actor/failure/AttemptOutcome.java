@@ -53,7 +53,7 @@ public sealed interface AttemptOutcome {
         GIVEN_UP,
         /** The receiver takes no further call until its callers have released some replies. */
         UNRELEASED_REPLIES,
-        /** The receiver's node runs a version that lacks the message. */
+        /** The receiver's node runs a version of the application that lacks the message. */
         UNKNOWN_MESSAGE
     }
 }

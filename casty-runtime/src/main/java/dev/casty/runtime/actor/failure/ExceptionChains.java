@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Encodes the exception of a refusal with its chain of causes, for a stored reply or for the result of a call. It
  * supports every exception that some actor type of the system can serialize.
  *
- * <p>The encoding is the value of the exception's own codec. If there is a cause, its stable name, its description
- * and its encoding follow, which earlier releases ignore. A cause that can't be recreated is replaced by a
- * {@code RuntimeException} with that description.
+ * <p>The encoding is the value of the exception's own codec. If there is a cause, its stable name, its description and
+ * its encoding follow. A cause that can't be recreated is replaced by a {@code RuntimeException} with that description.
  *
  * @param codecs the codecs of the actor that refused, which take precedence over those of other actors
  */

@@ -14,7 +14,6 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaStatus;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,14 +100,7 @@ public final class OutcomeCodec {
         return reason == null ? received : new Rejected(reason, failure, ticket);
     }
 
-    /** If a node lacks the actor class, returns the part of its failure that names the actor and ends with that node. */
-    public static Optional<String> whereClassIsMissing(Throwable failure, String stableName) {
-        var text = String.valueOf(failure.getMessage());
-        int end = text.indexOf(": there is no actor class " + stableName);
-        return end < 0 ? Optional.empty() : Optional.of(text.substring(0, end));
-    }
-
-    // ---- declared refusals, which a caller of an earlier release gets as the cause of a failure
+    // ---- declared refusals, which are sent as the cause of a failure
 
     static ActorFailedException encodeRefusal(RuntimeException refusal) {
         return new ActorFailedException(REFUSED + Descriptions.describe(refusal), refusal);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * while the handler is still running, and doesn't write the handler's fields.
  */
 public final class ObservedMessage extends Envelope implements MessageInfo {
-    /** The header of a {@linkplain #converted converted} message that is forwarded. Earlier versions ignore it. */
+    /** The header of a {@linkplain #converted converted} message that is forwarded. */
     private static final String CONVERTED = "casty.converted";
 
     /** The listeners at the time of sending, so that each context goes back to the listener that created it. */

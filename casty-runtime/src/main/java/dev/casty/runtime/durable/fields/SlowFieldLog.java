@@ -31,8 +31,7 @@ final class SlowFieldLog {
             report(
                     field,
                     "serializes " + (bytes >> 10) + " KiB of",
-                    "Each change also writes all of it. Keep large collections directly in fields of the actor, and"
-                            + " compile it with this version of Casty");
+                    "Each change also writes all of it. Keep large collections directly in fields of the actor");
         }
     }
 

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The time of a journal entry and the message that caused it, which only an actor's history displays.
  *
- * <p>The stamp follows the entry as the map {@code {"@edits": {"@": stamp, "@": ""}}}. Earlier versions would take any
- * new key for a field. Of a repeated signature key they use the last value, and an empty one means that there is none.
+ * <p>The stamp follows the entry as the map {@code {"@edits": {"@": stamp, "@": ""}}}. Recovery skips it, because it
+ * uses the last value of a repeated signature key, and an empty one means that there is none.
  *
  * @param message the simple name of the message's class; empty outside a handler
  */

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #TYPE}: the actor's class
  *   <li>{@value #VERSION}: the state's version if it is above 1, in a second map after each entry that names the class
  *   <li>{@value #SIGNATURES}: the concatenated {@linkplain Signatures signatures} of the values; present in the first
- *       entry, in snapshots, and whenever a signature has changed. Their marks precede them under the same key, of
- *       which older versions use only the last value
+ *       entry, in snapshots, and whenever a signature has changed. Their marks precede them, under the same key
  *   <li>{@value #EDITS}: a map from field names to the edits of their collections
  *   <li>{@value #BEHAVIORS}: the behavior stack, bottom first
  *   <li>{@value #REMINDERS}: the reminders
@@ -119,10 +118,7 @@ public final class EntryWriter {
         });
     }
 
-    /**
-     * Writes the signatures. That of a {@code @SaveState} value goes into the otherwise empty map of edits, because
-     * versions without signatures would take any other key for a field and reject the state.
-     */
+    /** Writes the signatures. That of a {@code @SaveState} value goes into the otherwise empty map of edits. */
     private static void write(JoinedSignatures signatures, boolean isCustom, Packer out) {
         if (isCustom) {
             out.packKey(EDITS_KEY);

@@ -186,7 +186,7 @@ public final class StoredState {
         written.parts().add(key);
     }
 
-    /** Ignores format markers, which are disguised as class names so that older versions reject the entry. */
+    /** Ignores format markers, which are stored in place of a class name. */
     private void addType(String written) {
         type = FormatGuard.isMarker(written) ? type : written;
     }

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * under the key and in the framing with which it was created, so turning clustering on or off rewrites nothing, and
  * can't be interrupted halfway. Keys that belong to no actor pass through unchanged. Thread-safe.
  *
- * <p>Normally all states are in the {@linkplain JournalLayout#home home layout}. Earlier releases could fill a journal
- * with both, so a read may find a state in the other one. Its sequence number is then reported with {@link #AWAY} added.
- * Every append continues from the number that was read, which leads it to the same key without a table of such actors.
+ * <p>Normally all states are in the {@linkplain JournalLayout#home home layout}. A stored journal may have both, so a
+ * read may find a state in the other one. Its sequence number is then reported with {@link #AWAY} added. Every append
+ * continues from the number that was read, which leads it to the same key without a table of such actors.
  */
 public class AdaptingJournal extends ForwardingJournal implements CommitJournal, StoredPaths {
     /** Far above any real sequence number, and round, because the dashboard displays the sum. */

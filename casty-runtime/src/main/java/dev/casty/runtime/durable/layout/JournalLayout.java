@@ -44,7 +44,7 @@ public record JournalLayout(
         var home = markers.isEmpty()
                 ? hasOwn ? own : own.other()
                 : markers.contains(marker(Layout.STANDALONE)) ? Layout.STANDALONE : Layout.CLUSTER;
-        // Nodes of an earlier release may add states in their own layout at any time.
+        // A node doesn't rely on the absence of its own layout, because it isn't the journal's only writer.
         boolean isMixed = home == own ? hasForeign : hasOwn || own == Layout.CLUSTER;
         return new JournalLayout(own, home, isMixed, true, !markers.isEmpty(), singletons(journal, own));
     }

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the requests that the attempts of one repeatable turn or one saga step have made, as numbered entries of the
- * {@link RequestTable} that older versions keep but ignore. They live as long as their message or step may be attempted.
- * Confined to the actor's thread.
+ * Stores the requests that the attempts of one repeatable turn or one saga step have made, as numbered internal entries
+ * of the {@link RequestTable}. They live as long as their message or step may be attempted. Confined to the actor's
+ * thread.
  *
  * @param scope identifies the turn or the step: by a delivery id, by the id of another effect, or by one of the factories
  */
@@ -39,7 +39,7 @@ public record AskNotes(StateParts parts, String scope) {
         /** Takes the place of the id if there is none to look up. */
         public static final String NO_ID = " ";
 
-        /** It has an id, because Preview 6 takes a note without one for a call in doubt. */
+        /** The note for an ask that was answered. Its id is only a placeholder. */
         public static Note ofAnswer(String receiver) {
             return new Note(receiver, "(answered)", 0, Kind.ANSWERED);
         }
@@ -213,7 +213,7 @@ public record AskNotes(StateParts parts, String scope) {
         return hasChanged;
     }
 
-    /** Earlier releases gave their notes a year. */
+    /** A stored note may have an expiry of its own, which is extended to that of its scope. */
     private boolean sweep() {
         if (!isOfStep() && !parts.mayAttempt(scope)) {
             clear();
@@ -239,7 +239,7 @@ public record AskNotes(StateParts parts, String scope) {
         return new Request(key(index), millis, 0, expiryMillis, receiver, StoredReply.none(note.id));
     }
 
-    /** Earlier releases store no kind. */
+    /** A stored note may lack its kind. */
     @SuppressWarnings("EnumOrdinal") // part of the format
     private static Kind kindOf(Request entry) {
         int stored = entry.message().signature();

@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why and when a delivery was dead-lettered. It is stored as one string, which earlier versions display as the reason.
+ * Why and when a delivery was dead-lettered. It is stored as one string.
  *
- * @param time null if an earlier version wrote the note
+ * @param time null if the stored note has only a cause
  */
 public record DeadLetterNote(
         String cause, int attempts, @Nullable Instant time) {

@@ -93,7 +93,7 @@ public final class DeduplicationTable implements StatePart {
         return last(~sequence);
     }
 
-    /** Records that a delivery must never be accepted. It has a mark of its own, which older versions keep but ignore. */
+    /** Records that a delivery must never be accepted. It has a mark of its own. */
     public void giveUp(long sequence, long number) {
         mark(~sequence, number);
     }
@@ -133,7 +133,7 @@ public final class DeduplicationTable implements StatePart {
 
     /**
      * Adds or removes a mark that no sender closes, and returns whether that is a change. Like any open mark it keeps
-     * the actor's tombstone in the journal, and older versions preserve it.
+     * the actor's tombstone in the journal.
      */
     public boolean pin(String holder, boolean isPinned) {
         long id =

@@ -223,10 +223,7 @@ public final class EventLog implements StatePart {
         window.addPlaceholders(count, lastRun);
     }
 
-    /**
-     * Writes {@code [[count, run], keep]}, without a run that the previous event has too. Earlier releases skip the first
-     * value, so they can read a copy in which a later header has replaced it.
-     */
+    /** Writes {@code [[count, run], keep]}, without a run that the previous event has too. */
     private static void writePlaceholders(int count, long lastRun, @Nullable StoredEvent before, int keep, Packer out) {
         boolean hasRun = before == null || before.run() != lastRun;
         out.packArrayHeader(KEEP);

@@ -32,7 +32,7 @@ public record Fingerprint(String type, int signature, long content) {
      * The fingerprint of an incoming message.
      *
      * @param fingerprint the form to store, which ignores the trailing zeros of decimals
-     * @param literal the form that older versions have stored, which includes them
+     * @param literal the form that includes them, which a stored request may have
      * @param bytes the size of the message
      */
     public record OfMessage(Fingerprint fingerprint, Fingerprint literal, int bytes) {
@@ -66,7 +66,7 @@ public record Fingerprint(String type, int signature, long content) {
             var fingerprint = new Fingerprint(type, signature, hash(bytes));
             return new OfMessage(fingerprint, fingerprint, bytes.length);
         }
-        // Older versions take the inverted signature for another version of the class, so they report no conflict.
+        // The inverted signature distinguishes the two forms.
         var literal = encoder.encode(out -> codec.write(out.forComparison(), message));
         return new OfMessage(
                 new Fingerprint(type, ~signature, hash(bytes)),

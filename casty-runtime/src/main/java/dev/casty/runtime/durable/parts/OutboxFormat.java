@@ -24,7 +24,7 @@ public final class OutboxFormat {
     /** Told from a confirmation by its lack of a sequence. */
     private static final int RETRIES = 2;
 
-    /** Begins an element that older versions have to skip, which they do for a sequence that they don't have. */
+    /** Begins an element that belongs to no sequence. A reader that doesn't know the element skips it. */
     private static final long NO_SEQUENCE = 0;
 
     /** In a resent delivery, stands for the sequence's next number. */
@@ -80,7 +80,7 @@ public final class OutboxFormat {
         out.packLong(ticket.wakeMillis());
     }
 
-    /** Reads the rest of an element after its first value. An older version may have confirmed the delivery since. */
+    /** Reads the rest of an element after its first value. The delivery may have been confirmed since. */
     static void readParked(Unpacker in, Map<Long, DeliverySequence> sequences) {
         var sequence = sequences.get(in.unpackLong());
         long number = in.unpackLong();

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the effects that were pending at an erasure, by a hash of their content. When one of them is finished, earlier
- * entries still contain it, so the state is due for a snapshot. The hashes are stored as an entry of the {@link RequestTable},
- * which older versions keep but ignore.
+ * Remembers the effects that were pending at an erasure, by a hash of their content. When one of them is finished,
+ * earlier entries still contain it, so the state is due for a snapshot. The hashes are stored as an internal entry of
+ * the {@link RequestTable}.
  */
 public record PendingErasure(StateParts parts) {
     private static final String KEY = RequestTable.SKIPPED + "erasure";

@@ -23,7 +23,7 @@ public record Reminder(
 
     private static final int CANCELED_PARTS = 1;
     private static final int PARTS = 6;
-    /** Follows the message of a ticking reminder, where older versions ignore it. */
+    /** Follows the message of a ticking reminder. */
     private static final byte TICKING = (byte) 0xc3;
 
     /** Returns this repeating reminder, due at another tick. */

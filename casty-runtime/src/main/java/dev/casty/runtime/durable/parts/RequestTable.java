@@ -144,7 +144,10 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return isCall() ? message.content() != 0 : reply.isRefusalAfterRequest();
         }
 
-        /** Returns this request with {@link #hasAsked}, in a place that earlier releases keep but ignore. */
+        /**
+         * Returns this request with {@link #hasAsked}, which the format keeps in the message of a call, and otherwise
+         * in the reply.
+         */
         public Request afterRequest() {
             if (isCall()) {
                 return new Request(
@@ -547,7 +550,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
-    /** The caller is stored as the class of a call's reply, which older versions keep but never read. */
+    /** The caller is stored as the class of a call's reply. */
     @Override
     void write(Request request, Packer out) {
         out.packLong(request.number());

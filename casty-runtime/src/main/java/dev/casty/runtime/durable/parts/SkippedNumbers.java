@@ -14,9 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Remembers which numbers below the mark of an ordered source have not succeeded, so that their repetition isn't reported
- * as a success. The ranges are entries of the {@link RequestTable}, which older versions keep but ignore. Confined to the
- * actor's thread.
+ * Remembers which numbers below the mark of an ordered source have not succeeded, so that their repetition isn't
+ * reported as a success. The ranges are internal entries of the {@link RequestTable}. Confined to the actor's thread.
  */
 public final class SkippedNumbers {
     /** Few, because a source that is spread over many actors has a gap before each number. */

@@ -40,10 +40,10 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
 
-    /** Its reason marks a reply whose handler has changed nothing. Earlier releases ignore the reason of a reply. */
+    /** Its reason marks a reply whose handler has changed nothing. */
     public static final StoredReply UNCHANGED = ACKNOWLEDGED.withReason("=");
 
-    /** Takes the place of the signature for a declared refusal. Earlier releases ignore an exception's signature. */
+    /** Takes the place of the signature for a declared refusal. */
     private static final String DECLARED = "!";
 
     /** Follows that for a refusal whose handler has made a {@code once} request. */

@@ -51,7 +51,7 @@ public record StoredRetry(
         out.packLong(attempts.firstFailureNanos());
         out.packLong(attempts.waitNanos(0));
         if (attempts.isParked()) {
-            out.packLong(attempts.retryAtNanos()); // earlier releases skip it
+            out.packLong(attempts.retryAtNanos());
         }
     }
 

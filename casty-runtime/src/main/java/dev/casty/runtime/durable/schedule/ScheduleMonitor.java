@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.schedule;
 
 import dev.casty.Cancellable;
 import dev.casty.Health;
-import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.dispatch.Completions;
@@ -72,18 +71,11 @@ final class ScheduleMonitor {
             failure = null;
         } else if (cause != null) {
             failure = Health.Reason.warning(
-                    "the schedule " + name + " can't be checked, so its runs may be waiting: " + explain(cause),
+                    "the schedule " + name + " can't be checked, so its runs may be waiting: "
+                            + Completions.unwrap(cause).getMessage(),
                     failure == null ? now() : failure.since());
         }
         timer = platform.scheduler().schedule(pauseNanos(answer), this::check);
-    }
-
-    /** A release without schedules advises deploying the missing class, which is not the application's. */
-    static String explain(Throwable cause) {
-        var failure = Completions.unwrap(cause);
-        return OutcomeCodec.whereClassIsMissing(failure, ScheduleActorType.INSTANCE.stableName())
-                .map(where -> where + ", whose version of Casty has no schedules. Upgrade that node")
-                .orElse(String.valueOf(failure.getMessage()));
     }
 
     private long pauseNanos(@Nullable ScheduleReport answer) {

@@ -4,8 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signatures of an entry's values. Their marks are stored apart from their types, because older versions expect
- * nothing else between and after the types.
+ * The signatures of an entry's values. Their marks are stored apart from their types.
  *
  * @param types the signatures without their marks, concatenated
  * @param marks the marks of each signature, concatenated, without the empty ones at the end; null if none were recorded

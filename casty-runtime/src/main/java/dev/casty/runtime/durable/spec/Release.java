@@ -16,7 +16,7 @@ import java.util.Set;
  * The classes and saga steps that a process announces to the other processes of its application. Immutable.
  *
  * <p>Each of the {@linkplain TypeIndex#identifyingClasses identifying classes} has a line with its name, and each step
- * has one such as {@code @step debit shop.Transfer}. Older versions take that for a class that they lack.
+ * has one such as {@code @step debit shop.Transfer}.
  */
 public final class Release implements OtherRelease {
 

@@ -63,7 +63,7 @@ public final class StoredSpec {
         int start = in.offset();
         var constructor = Arguments.begin(in);
         Signatures.requireReadable(signature, type.argumentSignature(constructor));
-        // An earlier version may have written the arguments for a different constructor.
+        // An earlier version of the application may have written the arguments for a different constructor.
         var written = new EncodedArguments(Arrays.copyOfRange(bytes, start, bytes.length));
         var arguments = Unpooled.wrappedBuffer(written.adaptTo(type));
         var spec = ActorSpec.of(

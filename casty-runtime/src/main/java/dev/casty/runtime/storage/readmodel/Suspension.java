@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a projection must be rebuilt before it may continue. It is stored as an additional emitter of the projection, which
- * stops the releases that don't know suspensions too, and which a rebuild by any release removes.
+ * Why a projection must be rebuilt before it may continue. It is stored as an additional emitter of the projection,
+ * which stops the projection, and which a rebuild removes.
  */
 public enum Suspension {
     /** It would start with the oldest event, but its tables may have the results of an earlier run. */

@@ -65,7 +65,7 @@ public final class StashedEffects {
         }
     }
 
-    /** Returns the terms for a message that an older version has sent or stashed without any. */
+    /** Returns the terms for a message that was sent or stashed without any. */
     public DeliveryTerms assumedTerms(Object message) {
         return activation.ownTerms(
                 message instanceof Emitted<?> ? DeliveryTerms.Kind.EVENT : DeliveryTerms.Kind.ORDINARY, message);

@@ -61,7 +61,7 @@ final class PendingDelivery {
         }
     }
 
-    /** Returns the stored kind. A delivery that an older version has stored may be an event nonetheless. */
+    /** Returns the stored kind. A delivery that was stored without terms may be an event nonetheless. */
     DeliveryTerms.Kind storedKind() {
         var terms = entry.message().terms();
         return terms == null ? DeliveryTerms.Kind.ORDINARY : terms.kind();

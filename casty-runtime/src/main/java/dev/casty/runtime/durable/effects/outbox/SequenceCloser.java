@@ -155,7 +155,10 @@ final class SequenceCloser {
             }
         }
 
-        /** The request is sent as the last delivery with the number 0, because every version can decode that. */
+        /**
+         * The request is sent as the last delivery with the number 0, because the receiver can decode that. If that was
+         * a call, it is tagged as a withdrawal.
+         */
         void send(ActorEndpoint receiver) {
             var confirmed = sequence.lastConfirmed();
             var carrier = confirmed == null ? null : decode(confirmed.message());
@@ -167,7 +170,6 @@ final class SequenceCloser {
                     sequence.id(), activation.generation(), !isUrgent, destination.mayHaveCopies(activation));
             DeliveredMessage.Sender sender =
                     (request, outcome) -> activation.runBetweenMessages(() -> answered(request, outcome.cause()));
-            // A node that predates deliveries would handle an untagged carrier as a message.
             inFlight = new DeliveredMessage(carrier, receiver, position, activation.system.events(), sender)
                     .withTag(confirmed.message().isCall() ? RequestTag.WITHDRAWAL : null);
             inFlight.transmit();

@@ -33,7 +33,7 @@ public record PermitReport(
     /** How long all permits may stay with the same attempts before the limit counts as stalled. */
     public static final long STALL_MILLIS = 60_000;
 
-    /** The reply that grants nothing because the limit is stalled. Older nodes treat it like zero. */
+    /** The reply that grants nothing because the limit is stalled. */
     public static final int STALLED = -1;
 
     static final Codec<PermitReport> CODEC = new Codec<>() {
