@@ -5,7 +5,6 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
-import dev.casty.cluster.transport.Transport;
 import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -49,7 +48,6 @@ final class SimulatedNodes {
     private final List<DefaultClusterSystem> nodes = new ArrayList<>();
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
-    private final Map<Integer, Integer> protocolVersions = new HashMap<>();
     private final Map<String, LimitOverride> limits = new TreeMap<>();
     private final Map<String, Cron> schedules = new TreeMap<>();
     private final Map<String, Integer> poolSizes = new TreeMap<>();
@@ -104,11 +102,6 @@ final class SimulatedNodes {
     /** Sets the timeouts and limits of the nodes that are created from now on. */
     void usePreset(Supplier<ClusterConfig.Builder> next) {
         preset = next;
-    }
-
-    /** Sets the newest protocol version of a node, from its next start on. */
-    void limitProtocol(int number, int version) {
-        protocolVersions.put(number, version);
     }
 
     /** Sets the zone of a node, from its next start on. */
@@ -248,7 +241,7 @@ final class SimulatedNodes {
 
     private DefaultClusterSystem create(int number, NodeAddress[] seeds) {
         var config = configure(number, seeds);
-        var port = network.open(number, protocolVersions.getOrDefault(number, Transport.VERSION));
+        var port = network.open(number);
         if (number < ports.size()) {
             ports.set(number, port);
         } else {

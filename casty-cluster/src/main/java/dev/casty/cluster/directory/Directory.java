@@ -27,9 +27,9 @@ public final class Directory {
 
     private Map<String, Registration> registrations = new HashMap<>();
     private final RegistrationInterner interner = new RegistrationInterner();
+
+    /** The checksums cover only bound actors, because the other entries differ from node to node. */
     private final long[] sums = new long[BUCKETS];
-    /** The checksums over bound actors only. */
-    private final long[] boundSums = new long[BUCKETS];
     /** The tombstones and when each was recorded, oldest first. */
     private LinkedHashMap<String, Long> tombstones = new LinkedHashMap<>();
     /** The largest size since the maps were last rebuilt. */
@@ -86,10 +86,8 @@ public final class Directory {
     }
 
     private void count(Registration registration, long hash) {
-        int bucket = bucketOf(registration.name());
-        sums[bucket] += hash;
         if (registration.encoded().bound()) {
-            boundSums[bucket] += hash;
+            sums[bucketOf(registration.name())] += hash;
         }
     }
 
@@ -136,24 +134,19 @@ public final class Directory {
         return Math.floorMod(StableHash.of(name), BUCKETS);
     }
 
-    /**
-     * Returns a checksum for each bucket.
-     *
-     * @param all whether to include actors that are not bound to a node
-     */
-    long[] sums(boolean all) {
-        return (all ? sums : boundSums).clone();
+    /** Returns a checksum for each bucket. */
+    long[] sums() {
+        return sums.clone();
     }
 
-    /** Returns the registrations in the buckets whose checksums differ from the given ones. */
-    List<Registration> differingFrom(long[] others, boolean all) {
-        var own = all ? sums : boundSums;
-        if (Arrays.equals(own, others)) {
+    /** Returns the bound actors in the buckets whose checksums differ from the given ones. */
+    List<Registration> differingFrom(long[] others) {
+        if (Arrays.equals(sums, others)) {
             return List.of(); // the usual case, which must not scan all entries on the event loop
         }
         return registrations.values().stream()
-                .filter(each -> all || each.encoded().bound())
-                .filter(each -> own[bucketOf(each.name())] != others[bucketOf(each.name())])
+                .filter(each -> each.encoded().bound())
+                .filter(each -> sums[bucketOf(each.name())] != others[bucketOf(each.name())])
                 .toList();
     }
 

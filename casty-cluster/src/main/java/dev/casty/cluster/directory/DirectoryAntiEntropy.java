@@ -8,10 +8,12 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Loop;
 import io.netty.buffer.ByteBuf;
 
-/** Reconciles two nodes' directories by exchanging digests, when they meet and periodically. Event loop only. */
+/**
+ * Reconciles two nodes' entries of bound actors by exchanging digests, when the nodes meet and periodically. Confined to
+ * the event loop.
+ */
 public final class DirectoryAntiEntropy {
     private final Directory directory;
-    private final HomeNodes homes;
     private final HandoffTracker handoffs;
     private final DirectoryGossip gossip;
     private final PeerLinks links;
@@ -21,14 +23,12 @@ public final class DirectoryAntiEntropy {
 
     DirectoryAntiEntropy(
             Directory directory,
-            HomeNodes homes,
             HandoffTracker handoffs,
             DirectoryGossip gossip,
             PeerLinks links,
             Loop loop,
             long compareNanos) {
         this.directory = directory;
-        this.homes = homes;
         this.handoffs = handoffs;
         this.gossip = gossip;
         this.links = links;
@@ -47,16 +47,16 @@ public final class DirectoryAntiEntropy {
 
     /** Requests the entries that a peer has and this node lacks. */
     public void compareWith(Peer peer) {
-        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), Handoff.NONE);
+        sendDigest(links.to(peer), ItemKind.COMPARE, Handoff.NONE);
     }
 
     /** Like {@link #compareWith}, but also tells the peer that the handoff to it is complete. */
     void endHandoff(Peer peer, Handoff handoff) {
-        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), handoff);
+        sendDigest(links.to(peer), ItemKind.COMPARE, handoff);
     }
 
-    private void sendDigest(PeerLink to, int kind, boolean all, Handoff handoff) {
-        var own = new DirectoryDigest(directory.latest(), directory.sums(all), all, handoff, !synced, false);
+    private void sendDigest(PeerLink to, int kind, Handoff handoff) {
+        var own = new DirectoryDigest(directory.latest(), directory.sums(), handoff, !synced);
         to.send(out -> own.write(out.writeByte(kind)));
     }
 
@@ -65,9 +65,9 @@ public final class DirectoryAntiEntropy {
      * handoff, because it had declared this node dead without this node noticing.
      */
     boolean compare(PeerLink from, ByteBuf item) {
-        var theirs = readDigest(from, item);
-        gossip.sendTo(from, directory.differingFrom(theirs.sums(), theirs.all()));
-        sendDigest(from, ItemKind.COMPARED, theirs.all(), Handoff.NONE);
+        var theirs = readDigest(item);
+        gossip.sendTo(from, directory.differingFrom(theirs.sums()));
+        sendDigest(from, ItemKind.COMPARED, Handoff.NONE);
         boolean isRepeat = theirs.handoff() != Handoff.NONE && !handoffs.receive(from.peer());
         // Answering a reply would make both nodes send their directories back and forth forever.
         return isRepeat && theirs.handoff() == Handoff.UNSOLICITED;
@@ -75,20 +75,16 @@ public final class DirectoryAntiEntropy {
 
     /** Handles the end of a peer's response by sending the entries that the peer lacks. */
     public void compared(PeerLink from, ByteBuf item) {
-        var theirs = readDigest(from, item);
+        var theirs = readDigest(item);
         if (!theirs.pulls()) {
-            gossip.sendTo(from, directory.differingFrom(theirs.sums(), theirs.all()));
-        }
-        if (theirs.isLegacy()) {
-            handoffs.receive(from.peer()); // the previous version replicates every entry to every node
+            gossip.sendTo(from, directory.differingFrom(theirs.sums()));
         }
         synced = true;
     }
 
-    private DirectoryDigest readDigest(PeerLink from, ByteBuf item) {
+    private DirectoryDigest readDigest(ByteBuf item) {
         var theirs = DirectoryDigest.read(item);
         directory.observeVersion(theirs.latest());
-        homes.recordVersion(from.peer(), theirs.isLegacy());
         return theirs;
     }
 

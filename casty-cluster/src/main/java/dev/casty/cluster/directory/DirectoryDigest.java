@@ -8,18 +8,14 @@ import io.netty.buffer.ByteBuf;
  * A summary of one node's directory, exchanged during anti-entropy to find the buckets that differ.
  *
  * @param latest the highest registration version that the sender has seen
- * @param sums a checksum for each bucket of names
- * @param all whether the checksums cover all actors, or only those bound to a node
+ * @param sums a checksum for each bucket of names, over the actors that are bound to a node
  * @param handoff the handoff of entries to the receiver that this digest completes
  * @param pulls whether the sender requests entries itself, so that the receiver needn't push them
- * @param isLegacy whether the sender runs the previous version, which sends no flags and has no home nodes
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DirectoryDigest(long latest, long[] sums, boolean all, Handoff handoff, boolean pulls, boolean isLegacy) {
-    private static final int ALL = 1;
+record DirectoryDigest(long latest, long[] sums, Handoff handoff, boolean pulls) {
     private static final int ENDS_HANDOFF = 2;
     private static final int PULLS = 4;
-    /** Earlier releases ignore this flag. */
     private static final int IS_REPLY = 8;
 
     enum Handoff {
@@ -48,7 +44,7 @@ record DirectoryDigest(long latest, long[] sums, boolean all, Handoff handoff, b
         for (long each : sums) {
             out.writeLong(each);
         }
-        out.writeByte((all ? ALL : 0) | handoff.flags | (pulls ? PULLS : 0));
+        out.writeByte(handoff.flags | (pulls ? PULLS : 0));
     }
 
     static DirectoryDigest read(ByteBuf in) {
@@ -60,10 +56,7 @@ record DirectoryDigest(long latest, long[] sums, boolean all, Handoff handoff, b
         for (int bucket = 0; bucket < sums.length; bucket++) {
             sums[bucket] = in.readLong();
         }
-        if (!in.isReadable()) {
-            return new DirectoryDigest(latest, sums, true, Handoff.NONE, false, true);
-        }
         int flags = Primitives.readByte(in);
-        return new DirectoryDigest(latest, sums, (flags & ALL) != 0, Handoff.of(flags), (flags & PULLS) != 0, false);
+        return new DirectoryDigest(latest, sums, Handoff.of(flags), (flags & PULLS) != 0);
     }
 }

@@ -68,7 +68,6 @@ public final class DirectoryHandoff {
     public void failed(Peer peer) {
         owed.remove(peer);
         handoffs.failed(peer);
-        homes.failed(peer);
         schedulePass();
     }
 

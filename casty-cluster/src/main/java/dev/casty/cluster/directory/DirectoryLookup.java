@@ -10,7 +10,6 @@ import dev.casty.cluster.directory.Resolution.Found;
 import dev.casty.cluster.directory.Resolution.Later;
 import dev.casty.cluster.directory.Resolution.Refused;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.MemberRoles;
 import dev.casty.cluster.link.PeerLink;
@@ -27,7 +26,6 @@ import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
-import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.function.Consumer;
@@ -82,7 +80,7 @@ public final class DirectoryLookup implements ActorLocator {
         this.handoffs = handoffs;
         this.view = view;
         links = context.links();
-        roles = new MemberRoles(self, view, links.negotiation());
+        roles = new MemberRoles(self, view, links.introductions());
         creations = new RemoteCreations(self, directory, cells, registrar, view, links.requests());
         this.scopes = scopes;
         searches = new ActorLookups<>(context, TIMEOUT_NANOS, this::locate);
@@ -126,18 +124,9 @@ public final class DirectoryLookup implements ActorLocator {
                 var failure = cells.absenceFailure(registration.name());
                 searches.fail(target, () -> failure);
             }
-        } else if (isMisplaced(target, registration.host())) {
-            searches.fail(
-                    target,
-                    () -> new OwnerUnavailableException(
-                            target.path() + " needs the role " + target.type().role()
-                                    + ", but " + registration.host().address()
-                                    + " has created it, whose version of Casty has no"
-                                    + " roles. The message was not handled; upgrade or stop that node"));
         } else {
             var link = links.to(registration.host());
-            // Precedes the first message, in case the host hasn't received the registration yet. Older versions ignore
-            // the spec that follows it.
+            // Precedes the first message, in case the host hasn't received the registration yet.
             link.send(out -> {
                 registration.write(out.writeByte(ItemKind.REGISTERED));
                 if (spawn != null) {
@@ -146,11 +135,6 @@ public final class DirectoryLookup implements ActorLocator {
             });
             target.found(link);
         }
-    }
-
-    private boolean isMisplaced(NamedTarget target, Peer host) {
-        return !target.type().role().equals(ActorType.MAIN_ROLE)
-                && links.to(host).lacks(Capability.ROLES);
     }
 
     private void locateAgain(NamedTarget target) {

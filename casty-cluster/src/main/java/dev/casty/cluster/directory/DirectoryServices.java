@@ -42,7 +42,7 @@ public record DirectoryServices(
         var gossip = new DirectoryGossip(links, view, loop, random, fanout);
         var cells = new RegisteredCells(context, directory, factory, targets);
         var registrar = new Registrar(context, directory, view, homes, gossip, publisher, cells, targets);
-        var antiEntropy = new DirectoryAntiEntropy(directory, homes, handoffs, gossip, links, loop, compareNanos);
+        var antiEntropy = new DirectoryAntiEntropy(directory, handoffs, gossip, links, loop, compareNanos);
         var handoff = new DirectoryHandoff(directory, homes, handoffs, publisher, view, loop, antiEntropy::endHandoff);
         var lookup = new DirectoryLookup(context, directory, registrar, cells, handoffs, view, scopes);
         return new DirectoryServices(cells, registrar, antiEntropy, handoff, lookup);

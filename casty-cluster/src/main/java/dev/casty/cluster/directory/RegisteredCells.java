@@ -53,7 +53,7 @@ public final class RegisteredCells implements HostedActors {
         this.targets = targets;
         handovers = context.handovers();
         events = context.local();
-        ownRoles = context.links().negotiation().ownRoles();
+        ownRoles = context.links().introductions().own().roles();
     }
 
     /** A local actor and the version of the registration under which it runs. */

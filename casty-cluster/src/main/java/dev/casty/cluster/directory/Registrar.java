@@ -146,7 +146,7 @@ public final class Registrar implements BoundDeletions {
     private void announceGone(Peer from, Registration received) {
         var tombstone = received.next(self, Registration.State.GONE);
         publisher.sendTo(from, tombstone);
-        if (homes.isHeldByAll(tombstone)) {
+        if (tombstone.encoded().bound()) {
             gossip.spread(tombstone);
         }
         if (!tombstone.encoded().bound()) {
@@ -184,7 +184,7 @@ public final class Registrar implements BoundDeletions {
     private boolean isHostsTombstone(Peer from, Registration received) {
         return received.isGone()
                 && from.equals(received.host())
-                && !homes.isHeldByAll(received)
+                && !received.encoded().bound()
                 && homes.isHeldHere(received);
     }
 
@@ -252,7 +252,7 @@ public final class Registrar implements BoundDeletions {
                 : directory.observe(registration))) {
             return false;
         }
-        if (homes.isHeldByAll(registration)) {
+        if (registration.encoded().bound()) {
             gossip.spread(registration);
         }
         if (bindings != null) {

@@ -1,15 +1,13 @@
 package dev.casty.cluster.failure;
 
-import dev.casty.ActorFailedException;
-import dev.casty.AskException;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.ClassifiedFailure;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Function;
 
 /**
- * The trailer of a delivery's failure, which carries its {@linkplain ClassifiedFailure classification}.
- * Older versions ignore the trailer and don't write one, so their failures are classified by message.
+ * The trailer of a delivery's failure, which carries its {@linkplain ClassifiedFailure classification}. A
+ * delivery that is rejected before it reaches an actor fails like a plain ask, without a trailer.
  */
 public final class FailureTrailer {
     /** The markers are long enough that a failure without a trailer never ends with one. */
@@ -31,14 +29,6 @@ public final class FailureTrailer {
         boolean isKnown = trailer == IMMEDIATE || trailer == LATE || trailer == PERMANENT;
         var failure = reader.apply(isKnown ? payload.readSlice(size) : payload);
 
-        boolean isLate = isKnown ? trailer == LATE : describesLateFailure(failure.toException());
-        return isLate || trailer == PERMANENT ? new ClassifiedFailure(failure, trailer == PERMANENT) : failure;
-    }
-
-    /** Examines only the text before the first colon, because the rest is the application's own message. */
-    private static boolean describesLateFailure(AskException failure) {
-        var prefix = String.valueOf(failure.getMessage()).split(": ", 2)[0];
-        return failure instanceof ActorFailedException
-                && (prefix.contains(" failed to answer ") || prefix.endsWith(" with a failure"));
+        return trailer == LATE || trailer == PERMANENT ? new ClassifiedFailure(failure, trailer == PERMANENT) : failure;
     }
 }

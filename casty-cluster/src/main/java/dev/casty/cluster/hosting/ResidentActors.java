@@ -14,9 +14,6 @@ public interface ResidentActors {
     @Nullable
     EncodedSpec specOf(String key, Entry.Kind kind, byte[] payload);
 
-    /** Reports that a state is about to be deleted. */
-    void onDeletion(String key);
-
     /** Retires an actor whose creation could not be recorded. */
     void retire(String key);
 }

@@ -159,7 +159,7 @@ public final class ShardActivator {
         runWithNewSpec(shard, request, state, requested);
     }
 
-    /** Restores a missing spec from a spawn. Earlier versions wrote a state without one if its first entry was lost. */
+    /** Restores a missing spec from a spawn. A stored state may lack it because its first entry was lost. */
     private void repair(ShardAccess shard, ActivationRequest request, Stored state) {
         var key = request.key();
         var requested = request.encoded();

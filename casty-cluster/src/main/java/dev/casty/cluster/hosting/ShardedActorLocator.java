@@ -4,7 +4,6 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
@@ -37,7 +36,6 @@ public final class ShardedActorLocator implements ActorLocator {
 
     private static final int NO_SPEC = 0;
     private static final int SPEC = 1;
-    /** Earlier versions take any value but {@link #NO_SPEC} for {@link #SPEC}. */
     private static final int IMPLICIT_SPEC = 2;
 
     private static final int RUNNING = 1;
@@ -173,8 +171,7 @@ public final class ShardedActorLocator implements ActorLocator {
             case RUNNING -> {
                 hints.put(shard, search.asked());
                 searches.end(target);
-                // Earlier versions send no flag.
-                if (item.isReadable() && item.readBoolean() && from.supports(Capability.SHARD_ROUTES)) {
+                if (Primitives.readByte(item) != 0) {
                     target.foundByKey(from);
                 } else {
                     target.found(from);

@@ -46,7 +46,7 @@ public record Lease(long term, long renewals, boolean ended, long storeGeneratio
         return ByteBufUtil.getBytes(out);
     }
 
-    /** Decodes a register. Earlier versions write no store generation. */
+    /** Decodes a register. A stored lease may lack the store generation. */
     public static Lease of(Register register) {
         if (register.version() == 0) {
             return NONE;

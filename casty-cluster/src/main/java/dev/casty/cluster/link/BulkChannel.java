@@ -48,11 +48,10 @@ public final class BulkChannel {
     /**
      * Sends an item behind the earlier ones of its stream. It is lost if the peer is declared dead.
      *
-     * @param payloadBytes its approximate size, which must fit into a message if the peer lacks
-     *     {@link Capability#FRAGMENTS}
+     * @param payloadBytes its approximate size
      */
     public void send(Object stream, long payloadBytes, Consumer<ByteBuf> writer) {
-        boolean isLarge = payloadBytes > fragmentBytes && link.supports(Capability.FRAGMENTS);
+        boolean isLarge = payloadBytes > fragmentBytes;
         if (!isLarge && !isSending(stream)) {
             link.send(writer);
         } else if (link.isReachable()) {

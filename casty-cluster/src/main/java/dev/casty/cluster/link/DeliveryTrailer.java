@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The trailer that marks an ask as a reliable delivery and carries its sequence numbers.
  *
- * <p>It follows the message and precedes any {@link TypeExchange} trailer. Versions without deliveries stop reading
- * after the message, and treat it as a plain ask.
+ * <p>It follows the message and precedes any {@link TypeExchange} trailer.
  */
 public final class DeliveryTrailer {
     /** Ends the trailer, and is long enough not to occur by accident. */
@@ -26,7 +25,7 @@ public final class DeliveryTrailer {
 
     private static final int BYTES = 4 * Long.BYTES;
 
-    // The trailer has a fixed size, so further values are sent as headers, which earlier versions ignore.
+    // The trailer has a fixed size, so further values are sent as headers.
     private static final String GENERATION = "casty-gen";
     private static final String TERMS = "casty-terms";
     private static final String PREVIOUS = "casty-prev";
@@ -35,10 +34,9 @@ public final class DeliveryTrailer {
     private static final String LOST = "casty-lost";
 
     /**
-     * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery
-     * to an existing actor names it in the trailer and its real predecessor in a header, so a version that would ignore
-     * its terms rejects it as early instead. Unlike a check of the peer's capabilities, that also covers a node that
-     * only forwards the delivery.
+     * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery to an
+     * existing actor names it in the trailer and its real predecessor in a header, so that it is rejected as early
+     * unless its terms arrive with it.
      */
     private static final long UNREACHABLE = Long.MAX_VALUE;
 

@@ -37,7 +37,7 @@ public final class ItemKind {
     /** A deadlock detection probe, which follows a chain of blocked asks. */
     public static final int PROBE = 17;
 
-    /** Introduces the sender, with its storage id and the constructors of its actors. */
+    /** Announces the sender's storage id and the constructors of its actors. */
     public static final int STORE = 18;
     /** A message of the replication protocol. */
     public static final int REPLICATION = 19;
@@ -66,12 +66,8 @@ public final class ItemKind {
     /** Asks whether a {@link #PAUSE} still applies. */
     public static final int RESUME_QUERY = 29;
 
-    // The kinds from 40 to 63 are the requests and responses of Protocol1.
-
-    // ---- protocol 2
-
-    /** Announces the sender's {@link Capabilities}. */
-    public static final int CAPABILITIES = 64;
+    /** Carries the sender's {@link Introduction}. */
+    public static final int INTRODUCTION = 64;
 
     /** A request of any {@link RequestKind}. */
     public static final int REQUEST = 65;
@@ -79,27 +75,22 @@ public final class ItemKind {
     /** The response to {@link #REQUEST}. */
     public static final int RESPONSE = 66;
 
-    /** Like {@link #BARRIER}, for all actors of a shard. Needs {@link Capability#SHARD_ROUTES}. */
+    /** Like {@link #BARRIER}, for all actors of a shard. */
     public static final int SHARD_BARRIER = 67;
 
-    /** Like {@link #TELL}, to a keyed actor that the sender has not located. Needs {@link Capability#SHARD_ROUTES}. */
+    /** Like {@link #TELL}, to a keyed actor that the sender has not located. */
     public static final int KEYED_TELL = 68;
 
-    /** Like {@link #ASK}, to a keyed actor that the sender has not located. Needs {@link Capability#SHARD_ROUTES}. */
+    /** Like {@link #ASK}, to a keyed actor that the sender has not located. */
     public static final int KEYED_ASK = 69;
 
-    /** Like {@link #WATCH}, for a watch that follows a keyed actor. Needs {@link Capability#MOVED_WATCHES}. */
+    /** Like {@link #WATCH}, for a watch that follows a keyed actor. */
     public static final int MOVED_WATCH = 70;
 
-    /** A part of a {@link #REPLICATION} or {@link #VERSION} item. Needs {@link Capability#FRAGMENTS}. */
+    /** A part of a {@link #REPLICATION} or {@link #VERSION} item. */
     public static final int FRAGMENT = 71;
 
     private ItemKind() {}
-
-    /** Returns the first protocol version that has this kind. A kind that needs a {@link Capability} counts as 2. */
-    public static int since(int kind) {
-        return kind < CAPABILITIES ? 1 : 2;
-    }
 
     /**
      * Returns whether the peer may wait for this item without a timeout and would not request it again. That includes

@@ -8,13 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The roles of this node and of the other members, as they have announced them. A node of a release without roles has
- * {@code main}. Thread-safe.
- */
-public record MemberRoles(Peer self, MembershipView view, Negotiation negotiation) {
+/** The roles of this node and of the other members, as they have announced them. Thread-safe. */
+public record MemberRoles(Peer self, MembershipView view, Introductions introductions) {
     public Set<String> own() {
-        return negotiation.ownRoles();
+        return introductions.own().roles();
     }
 
     /** Returns whether this node takes part in storing state. */
@@ -24,7 +21,7 @@ public record MemberRoles(Peer self, MembershipView view, Negotiation negotiatio
 
     /** Returns empty if the peer has yet to announce its roles. */
     public Optional<Set<String>> of(Peer peer) {
-        return peer.equals(self) ? Optional.of(own()) : negotiation.of(peer).map(Capabilities::roles);
+        return peer.equals(self) ? Optional.of(own()) : introductions.of(peer).map(Introduction::roles);
     }
 
     /** Returns whether a peer has a role, or has yet to announce that it doesn't. */
@@ -33,7 +30,7 @@ public record MemberRoles(Peer self, MembershipView view, Negotiation negotiatio
     }
 
     public boolean mayBeMain(Peer peer) {
-        return !negotiation.hasMetOtherRoles() || mayHave(peer, ActorType.MAIN_ROLE);
+        return !introductions.hasMetOtherRoles() || mayHave(peer, ActorType.MAIN_ROLE);
     }
 
     /** Returns the members that are known to have a role. */
@@ -45,7 +42,7 @@ public record MemberRoles(Peer self, MembershipView view, Negotiation negotiatio
 
     /** Returns the first members for a key on the ring that {@linkplain #mayHave may have} a role. */
     public List<Peer> preferenceOf(String key, int count, String role) {
-        if (role.equals(ActorType.MAIN_ROLE) && !negotiation.hasMetOtherRoles()) {
+        if (role.equals(ActorType.MAIN_ROLE) && !introductions.hasMetOtherRoles()) {
             return view.preferenceOf(key, count);
         }
         return view.preferenceOf(key, view.members().size()).stream()

@@ -74,16 +74,6 @@ public final class PeerLink implements ReliableSession.Effects {
         return peer;
     }
 
-    /** Returns whether the peer has announced a feature. Thread-safe. */
-    public boolean supports(Capability feature) {
-        return links.negotiation().supports(peer, feature);
-    }
-
-    /** Whether the peer has announced a version without a feature. */
-    public boolean lacks(Capability feature) {
-        return !links.negotiation().lacking(feature, List.of(peer)).isEmpty();
-    }
-
     public RemoteBackpressure backpressure() {
         return backpressure;
     }
@@ -130,11 +120,6 @@ public final class PeerLink implements ReliableSession.Effects {
         } finally {
             postponedLock.unlock();
         }
-    }
-
-    /** Sends a small item whatever the backlog, so that a slow peer can't stall a thread that notifies all peers. */
-    public void sendWithoutBlocking(Consumer<ByteBuf> writer) {
-        serialize(writer, false);
     }
 
     private boolean serialize(Consumer<ByteBuf> writer, boolean mayBlock) {

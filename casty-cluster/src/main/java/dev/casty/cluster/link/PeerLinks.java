@@ -30,7 +30,8 @@ public final class PeerLinks {
     final HostedSystem local;
     final int maxItemBytes;
     final Listener listener;
-    private final Negotiation negotiation;
+    private final RefusedPeers refused;
+    private final Introductions introductions;
     private final PeerRequests requests = new PeerRequests(this);
     /** Written only by the event loop. */
     private final AtomicLong receivedItems = new AtomicLong();
@@ -68,11 +69,16 @@ public final class PeerLinks {
         this.local = local;
         this.maxItemBytes = maxItemBytes;
         this.listener = listener;
-        negotiation = new Negotiation(transport);
+        refused = new RefusedPeers(self, local::wallMillis);
+        introductions = new Introductions(refused);
     }
 
-    public Negotiation negotiation() {
-        return negotiation;
+    public Introductions introductions() {
+        return introductions;
+    }
+
+    public RefusedPeers refused() {
+        return refused;
     }
 
     public PeerRequests requests() {
@@ -81,7 +87,9 @@ public final class PeerLinks {
 
     void received(PeerLink from, ByteBuf item) {
         receivedItems.setOpaque(receivedItems.getPlain() + 1);
-        listener.received(from, item);
+        if (!refused.ignores(from.peer())) {
+            listener.received(from, item);
+        }
     }
 
     /** Returns the number of items that have arrived from all peers. Thread-safe. */

@@ -1,6 +1,7 @@
 package dev.casty.cluster.link;
 
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.dispatch.Completions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests to the services of other nodes, and passes their requests to this node's services. A request is sent
  * once and never retried. Thread-safe; items are received on the event loop.
+ *
+ * <p>A request starts with its id and its kind, and a response with that id and whether it has succeeded. The body of a
+ * failure is its reason in UTF-8.
  */
 public final class PeerRequests {
     private static final int MAX_REASON_CHARS = 1_000;
@@ -73,25 +77,24 @@ public final class PeerRequests {
 
     /**
      * Sends a request. The future fails with an {@link IllegalStateException} whose message calls the peer "it", if the
-     * peer lacks the service, reports a failure or is declared dead. There is no timeout: a caller that stops waiting
-     * completes the future itself.
+     * peer has not introduced itself, reports a failure or is declared dead. There is no timeout: a caller that stops
+     * waiting completes the future itself.
      *
      * @param reader decodes the response, on the event loop
      */
     public <T> CompletableFuture<T> send(
             Peer to, RequestKind kind, Consumer<ByteBuf> body, Function<ByteBuf, T> reader) {
         var request = new Pending<>(to, reader, new CompletableFuture<T>());
-        var link = links.to(to);
-        if (!link.supports(kind.capability)) {
-            request.fail("it runs an earlier version of Casty, or is joining or leaving");
+        if (!links.introductions().isIntroduced(to)) {
+            request.fail("it is joining or leaving");
             return request.response();
         }
         long id = lastId.incrementAndGet();
         pending.put(id, request);
         var unused = request.response().whenComplete((any, failure) -> pending.remove(id));
-        var format = links.negotiation().speaksProtocol2(to) ? RequestFormat.CURRENT : Protocol1.formatOf(kind);
-        if (!link.send(out -> {
-            format.writeRequest(out, id, kind);
+        if (!links.to(to).send(out -> {
+            Primitives.writeVarint(out.writeByte(ItemKind.REQUEST), id);
+            out.writeByte(kind.code);
             body.accept(out);
         })) {
             request.fail("it can't be reached");
@@ -99,40 +102,30 @@ public final class PeerRequests {
         return request.response();
     }
 
-    /** Handles an item that is a request or a response in any protocol. Returns false for other kinds of item. */
-    public boolean received(PeerLink from, int itemKind, ByteBuf item) {
-        var ofRequest = itemKind == ItemKind.REQUEST ? RequestFormat.CURRENT : Protocol1.formatOfRequest(itemKind);
-        var ofResponse = itemKind == ItemKind.RESPONSE ? RequestFormat.CURRENT : Protocol1.formatOfResponse(itemKind);
-        if (ofRequest != null) {
-            onRequest(from, ofRequest, item);
-        } else if (ofResponse != null) {
-            onResponse(from, ofResponse.readResponse(item), item);
-        }
-        return ofRequest != null || ofResponse != null;
-    }
-
-    private void onRequest(PeerLink from, RequestFormat format, ByteBuf item) {
-        var header = format.readRequest(item);
-        var service = header.kind() == null ? null : services.get(header.kind());
+    /** Handles a {@link ItemKind#REQUEST} item. */
+    public void onRequest(PeerLink from, ByteBuf item) {
+        long id = Primitives.readVarint(item);
+        var kind = RequestKind.of(Primitives.readByte(item));
+        var service = kind == null ? null : services.get(kind);
         if (service == null) {
-            refuse(from, format, header.id(), "it does not answer such requests");
+            refuse(from, id, "it does not answer such requests");
             return;
         }
         var unused = service.answer(from.peer(), item)
-                .thenApply(body -> encode(format, header.id(), body))
+                .thenApply(body -> encode(id, body))
                 .whenComplete((response, failure) -> {
                     if (failure == null) {
                         from.send(out -> out.writeBytes(response));
                     } else {
-                        refuse(from, format, header.id(), reasonOf(failure));
+                        refuse(from, id, reasonOf(failure));
                     }
                 });
     }
 
     /** Checks the size, because the peer would close the connection on an item that is too large. */
-    private ByteBuf encode(RequestFormat format, long id, Consumer<ByteBuf> body) {
+    private ByteBuf encode(long id, Consumer<ByteBuf> body) {
         var item = Unpooled.buffer();
-        format.writeResponse(item, id, true);
+        writeResponseHeader(item, id, true);
         body.accept(item);
         if (item.readableBytes() > links.maxItemBytes) {
             throw new IllegalStateException(
@@ -146,25 +139,30 @@ public final class PeerRequests {
         return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
     }
 
-    private static void refuse(PeerLink from, RequestFormat format, long id, String reason) {
-        if (format.reportsFailures()) {
-            from.send(out -> {
-                format.writeResponse(out, id, false);
-                out.writeCharSequence(
-                        reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)), StandardCharsets.UTF_8);
-            });
-        }
+    private static void refuse(PeerLink from, long id, String reason) {
+        from.send(out -> {
+            writeResponseHeader(out, id, false);
+            out.writeCharSequence(
+                    reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)), StandardCharsets.UTF_8);
+        });
     }
 
-    private void onResponse(PeerLink from, RequestFormat.ResponseHeader header, ByteBuf body) {
-        var request = pending.get(header.id());
+    private static void writeResponseHeader(ByteBuf out, long id, boolean hasSucceeded) {
+        Primitives.writeVarint(out.writeByte(ItemKind.RESPONSE), id);
+        out.writeBoolean(hasSucceeded);
+    }
+
+    /** Handles a {@link ItemKind#RESPONSE} item. */
+    public void onResponse(PeerLink from, ByteBuf item) {
+        var request = pending.get(Primitives.readVarint(item));
+        boolean hasSucceeded = Primitives.readByte(item) != 0;
         if (request == null || !request.peer().equals(from.peer())) {
             return;
         }
-        if (header.hasSucceeded()) {
-            request.complete(body);
+        if (hasSucceeded) {
+            request.complete(item);
         } else {
-            request.fail(body.toString(StandardCharsets.UTF_8));
+            request.fail(item.toString(StandardCharsets.UTF_8));
         }
     }
 

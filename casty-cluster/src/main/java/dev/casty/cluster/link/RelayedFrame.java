@@ -6,8 +6,8 @@ import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
 /**
- * The header of a frame that is relayed through a third node. It looks like a session header addressed to another
- * process, so earlier versions, which don't relay, drop the frame.
+ * The header of a frame that is relayed through a third node. It has the form of a session header that is
+ * addressed to another process.
  *
  * @param isForRelay true on the hop to the relay, false on the hop from it
  * @param uid the destination process on the first hop, and the source process on the second

@@ -20,8 +20,7 @@ import java.util.function.Predicate;
  * for example, reading an {@code Instant} as a {@code Duration}.
  *
  * <p>The first value of each type is followed by a trailer: the type's id and signature, any headers for message
- * listeners, and a {@linkplain #MARK marker}. Earlier versions ignore the trailer and send none, so their values are
- * not checked.
+ * listeners, and a {@linkplain #MARK marker}.
  */
 public final class TypeExchange {
     /** No MessagePack value starts with this byte. A value may end with it, in which case the trailer is empty. */

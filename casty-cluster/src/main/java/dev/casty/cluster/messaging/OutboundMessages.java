@@ -2,14 +2,12 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.delivery.RequestTag;
-import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.origin.OriginMark;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -22,8 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes messages and asks for remote actors and sends them, on the sender's thread. */
-public record OutboundMessages(
-        PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order, HostedSystem local) {
+public record OutboundMessages(PendingAsks pending, Addresses addresses, MessageLimits limits, ReplyOrder order) {
     /**
      * Sends a message. Returns false if the node is declared dead.
      *
@@ -32,7 +29,7 @@ public record OutboundMessages(
     public boolean tell(PeerLink link, Addressing addressing, ActorAddress to, MessageTable table, Object element) {
         var message = ObservedMessage.unwrap(element);
         int number = table.require(message);
-        var headers = withMark(headersOf(element), ObservedMessage.markOf(element), link);
+        var headers = withMark(headersOf(element), ObservedMessage.markOf(element));
         return link.send(table.message(number).type(), headers, out -> {
             out.writeByte(addressing.tellKind);
             to.write(out);
@@ -50,7 +47,7 @@ public record OutboundMessages(
                 ask.tag() == null ? table.reply(number) : TaggedAsks.withStatus(table.reply(number)));
         boolean sent = false;
         try {
-            sent = link.send(table.message(number).type(), withMark(headersOf(ask), ask.origin(), link), out -> {
+            sent = link.send(table.message(number).type(), withMark(headersOf(ask), ask.origin()), out -> {
                 Primitives.writeVarint(out.writeByte(addressing.askKind), askNumber);
                 Primitives.writeVarint(out, millis(ask));
                 to.write(out);
@@ -69,10 +66,7 @@ public record OutboundMessages(
         return sent;
     }
 
-    private Map<String, String> withMark(Map<String, String> headers, @Nullable OriginMark mark, PeerLink link) {
-        if (mark != null && mark.isEnforced() && link.lacks(Capability.READ_ONLY_MESSAGES)) {
-            local.reportOlderNode(mark.turn(), link.peer().address().toString());
-        }
+    private static Map<String, String> withMark(Map<String, String> headers, @Nullable OriginMark mark) {
         return mark == null ? headers : mark.addedTo(headers);
     }
 

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The wire format of the asks that have a {@link RequestTag}: {@code once} requests and calls.
  *
- * <p>Such an ask names a reserved message id, and wraps the real id, the tag and the message in one array. A node that
- * predates tags answers that it doesn't know the message, so it never handles one without its guarantees.
+ * <p>Such an ask names a reserved message id, and wraps the real id, the tag and the message in one array.
  */
 final class TaggedAsks {
     /** The hashed string is part of the wire protocol. */
@@ -25,7 +24,7 @@ final class TaggedAsks {
     private static final int ASK_PARTS = 5;
     private static final int REPLY_PARTS = 1;
     private static final int STATUS_PARTS = 2;
-    /** A status with the exception of a refusal. Earlier releases read the status, and ignore the rest. */
+    /** A status with the exception of a refusal.  */
     private static final int REFUSAL_PARTS = 5;
 
     private TaggedAsks() {}
@@ -74,7 +73,7 @@ final class TaggedAsks {
                         writeRefusal(out, refusal);
                     }
                     if (status.hasAsked()) {
-                        out.packBoolean(true); // earlier releases ignore it
+                        out.packBoolean(true);
                     }
                 } else {
                     out.packArrayHeader(REPLY_PARTS);

@@ -104,13 +104,6 @@ record ClusterHost(
         cell.retire(targetOf(cell));
     }
 
-    @Override
-    public void leavesTombstone(HostedActor cell) {
-        if (ActorPaths.isClustered(cell)) {
-            wiring.targets.announceDeletionToOlderNodes(ActorPaths.nameOf(cell));
-        }
-    }
-
     /** Spawns on other nodes must reach the owner again, from the moment that the actor's reply is released. */
     @Override
     public void stopping(HostedActor cell) {
@@ -177,8 +170,6 @@ record ClusterHost(
                 ? wiring.sharding.residence(path)
                 : wiring.directory.cells().ownership();
     }
-
-
 
     @Override
     public void enqueueInOrder(HostedActor receiver, boolean isReply, Runnable enqueue) {

@@ -4,10 +4,13 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.replicated.ReplicatedStorage;
 import dev.casty.cluster.replicated.coordination.FounderStatus;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
+import dev.casty.cluster.view.MembershipView;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Collects a node's cluster metrics. Thread-safe. */
@@ -56,9 +59,7 @@ final class ClusterMetrics {
                 .filter(PeerLink::isReachable)
                 .filter(each -> wiring.view.isLive(each.peer()) && !each.peer().equals(wiring.self))
                 .count()));
-        wiring.versions
-                .protocols()
-                .forEach((member, version) -> figures.add(PROTOCOL.of("member", member, (long) version)));
+        protocols(wiring).forEach((member, version) -> figures.add(PROTOCOL.of("member", member, (long) version)));
         var counters = wiring.transport.counters();
         figures.add(RECEIVED.of(counters.bytesIn.get()));
         figures.add(SENT.of(counters.bytesOut.get()));
@@ -81,5 +82,16 @@ final class ClusterMetrics {
             figures.add(LEASE.of(owners.lease().nanosLeft() / NANOS_PER_SECOND));
         }
         return List.copyOf(figures);
+    }
+
+    /** Returns the newest protocol version of each member by its id, except for those that have yet to announce it. */
+    private static SortedMap<String, Integer> protocols(NodeComponents wiring) {
+        var introductions = wiring.links.introductions();
+        var versions = new TreeMap<String, Integer>();
+        for (var member : wiring.view.others()) {
+            introductions.of(member).ifPresent(each -> versions.put(MembershipView.idOf(member), each.protocol()));
+        }
+        versions.put(MembershipView.idOf(wiring.self), introductions.own().protocol());
+        return versions;
     }
 }

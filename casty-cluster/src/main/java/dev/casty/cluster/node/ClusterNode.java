@@ -69,6 +69,14 @@ public final class ClusterNode {
         return members().size() > 1 && wiring.directory.antiEntropy().isSynced();
     }
 
+    /** Closes this starting node if it has met a peer that is too old. A handover would wait for that peer until it times out. */
+    void requireNoRefusedPeer() {
+        wiring.links.refused().describeAny().ifPresent(text -> {
+            closeWithOthers();
+            throw new IllegalStateException(self().address() + " leaves the cluster again, because " + text);
+        });
+    }
+
     /** Announces its departure and closes, after its {@link #leave} or when all nodes stop together. */
     void closeWithOthers() {
         wiring.markClosing();

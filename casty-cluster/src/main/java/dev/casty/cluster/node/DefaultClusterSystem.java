@@ -190,7 +190,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
             keyedScope.start();
             startAndJoin(security);
         } catch (RuntimeException | Error e) {
-            node.kill();
+            if (!wiring.isClosing()) {
+                node.kill();
+            }
             throw e;
         }
         requireCompatiblePeers();
@@ -217,10 +219,12 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
         var local = node.local();
         long deadline = local.nanoTime()
                 + COMPATIBILITY_WAIT_PERIODS * config.protocolPeriod().toNanos();
+        node.requireNoRefusedPeer();
         while (!wiring.match.hasHeardFrom(wiring.view.others()) && local.nanoTime() - deadline < 0) {
             local.park(POLL_NANOS);
+            node.requireNoRefusedPeer();
         }
-        wiring.match.incompatibility().or(roles::obstacle).ifPresent(text -> {
+        wiring.match.incompatibility().ifPresent(text -> {
             close();
             throw new IllegalStateException(address() + " leaves the cluster again, because " + text);
         });

@@ -5,10 +5,7 @@ import dev.casty.cluster.membership.SwimSettings;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Periodically drops the state of peers that will not return, and of actors that stopped long ago. Also logs members
- * that lack a feature. Runs on the loop.
- */
+/** Periodically drops the state of peers that will not return, and of actors that stopped long ago. Runs on the loop. */
 final class Housekeeping {
     private static final int PERIODS_BETWEEN_RUNS = 5;
 
@@ -40,7 +37,6 @@ final class Housekeeping {
             released.add(link.peer());
         });
         released.removeIf(this::isResolved);
-        wiring.versions.logChanges();
         schedule();
     }
 

@@ -39,9 +39,6 @@ record ItemDispatcher(
         PeerLinks links) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
-        if (ItemKind.since(kind) > links.negotiation().ownVersion()) {
-            throw unknown(kind);
-        }
         switch (kind) {
             case ItemKind.TELL -> messages.tell(from, Addressing.LOCATED, item);
             case ItemKind.ASK -> messages.ask(from, Addressing.LOCATED, item);
@@ -60,7 +57,7 @@ record ItemDispatcher(
             case ItemKind.LOCATED -> directory.lookup().located(from, item);
             case ItemKind.REGISTERED -> directory.registrar().onRegistration(from, item);
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
-            case ItemKind.CAPABILITIES -> links.negotiation().onCapabilities(from, item);
+            case ItemKind.INTRODUCTION -> links.introductions().onIntroduction(from.peer(), item);
             case ItemKind.STORE -> {
                 sharding.network().onAnnouncement(from, item);
                 sharding.scopes().exchangeWith(from.peer());
@@ -86,16 +83,10 @@ record ItemDispatcher(
             case ItemKind.RESUME_QUERY -> messages.onResumeQuery(from, ActorAddress.read(item));
             case ItemKind.COMPARE -> directory.compare(from, item);
             case ItemKind.COMPARED -> directory.antiEntropy().compared(from, item);
-            default -> {
-                if (!links.requests().received(from, kind, item)) {
-                    throw unknown(kind);
-                }
-            }
+            case ItemKind.REQUEST -> links.requests().onRequest(from, item);
+            case ItemKind.RESPONSE -> links.requests().onResponse(from, item);
+            default -> throw new MalformedException("unknown item kind " + kind);
         }
-    }
-
-    private static MalformedException unknown(int kind) {
-        return new MalformedException("unknown item kind " + kind);
     }
 
     private void stop(PeerLink from, ActorAddress address) {

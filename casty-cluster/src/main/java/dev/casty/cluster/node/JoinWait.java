@@ -53,6 +53,7 @@ final class JoinWait {
         var local = node.local();
         long startNanos = local.nanoTime();
         while (!node.hasJoined()) {
+            node.requireNoRefusedPeer();
             long waited = local.nanoTime() - startNanos;
             if (isFirst(waited) || isFirstToReturn(waited)) {
                 LOG.info(

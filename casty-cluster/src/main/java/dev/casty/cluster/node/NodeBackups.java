@@ -1,6 +1,5 @@
 package dev.casty.cluster.node;
 
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.offline.BackupQuorums;
@@ -50,14 +49,7 @@ final class NodeBackups implements BackupPeers {
             return Optional.of("a cluster with an external authority can't be backed up while it runs, because the"
                     + " authority can't be paused with the journals. Stop all nodes, and copy both");
         }
-        if (wiring.mode.sharesJournal()) {
-            return Optional.empty(); // the journal refuses, with its kind
-        }
-        var older = wiring.links.negotiation().lacking(Capability.BACKUP, wiring.view.members());
-        return older.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "the version of Casty on " + older + " can't take part in a backup. Finish the upgrade first");
+        return Optional.empty(); // a shared journal refuses by itself, with its kind
     }
 
     @Override

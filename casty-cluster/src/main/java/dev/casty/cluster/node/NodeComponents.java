@@ -100,7 +100,6 @@ final class NodeComponents {
     final ShardServices sharding;
     final StopAnnouncer stops;
     final PeerDiscovery discovery;
-    final MixedVersions versions;
     final InspectionRequests inspection;
     final RequestChannel admin;
     final RequestChannel transactions;
@@ -167,9 +166,8 @@ final class NodeComponents {
         connectFailures = new ConnectFailureLog(local::wallMillis);
         detours = new Relays(transport, view);
         links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
-        links.negotiation().declareRoles(ownRoles);
-        roles = new MemberRoles(self, view, links.negotiation());
-        versions = new MixedVersions(view, links.negotiation(), self, mode.sharesJournal(), local::wallMillis);
+        links.introductions().declare(ownZone.orElse(""), ownRoles);
+        roles = new MemberRoles(self, view, links.introductions());
         var tables = new MessageTables();
         lost = new LostMessages(tables, refs, local);
         var replies = new OutboundReplies(loop, refs, limits, local, failures);
@@ -184,7 +182,7 @@ final class NodeComponents {
                 tables,
                 refs,
                 limits,
-                new OutboundMessages(pending, refs, limits, order, local),
+                new OutboundMessages(pending, refs, limits, order),
                 replies,
                 barriers,
                 handovers,
@@ -224,7 +222,6 @@ final class NodeComponents {
                 targets,
                 random,
                 settings,
-                config.zone().orElse(""),
                 this::isClosing,
                 roles.isMain() ? new StartupHold(localConfig.holdsBackgroundWork()) : StartupHold.permanent());
         sharding = mode.createStorage(shardContext).services();

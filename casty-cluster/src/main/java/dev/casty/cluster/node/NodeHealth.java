@@ -66,7 +66,7 @@ final class NodeHealth {
         }
         reasons.addAll(keyedScope.get());
         reasons.addAll(localHealth.reasons());
-        reasons.addAll(wiring.versions.warnings());
+        reasons.addAll(wiring.links.refused().warnings());
         wiring.sharding.storage().warnings().forEach(each -> reasons.add(toReason(each)));
         reasons.addAll(missingClasses());
         reasons.addAll(roles.warnings());

@@ -29,7 +29,7 @@ record PeerEventDispatcher(NodeComponents wiring, Consumer<MembershipChange> lis
 
     @Override
     public void received(Peer from, Lane lane, ByteBuf frame) {
-        if (wiring.isClosing()) {
+        if (wiring.isClosing() || wiring.links.refused().ignores(from)) {
             return;
         }
         try {

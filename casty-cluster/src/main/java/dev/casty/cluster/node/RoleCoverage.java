@@ -1,8 +1,6 @@
 package dev.casty.cluster.node;
 
 import dev.casty.Health;
-import dev.casty.cluster.link.Capabilities;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.MemberRoles;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
@@ -13,7 +11,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -42,15 +39,6 @@ final class RoleCoverage {
                 needed.computeIfAbsent(each.role(), any -> new TreeSet<>()).add(each.name());
             }
         }
-    }
-
-    /** Returns why a node with roles must not stay, if any member would ignore them. */
-    Optional<String> obstacle() {
-        var older = roles.negotiation().lacking(Capability.ROLES, roles.view().members());
-        return older.isEmpty() || roles.own().equals(Capabilities.ONLY_MAIN)
-                ? Optional.empty()
-                : Optional.of("it is configured with roles or as a client, which the version of Casty on " + older
-                        + " doesn't support. Upgrade those nodes first");
     }
 
     List<Health.Reason> warnings() {

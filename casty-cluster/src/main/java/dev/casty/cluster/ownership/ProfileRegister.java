@@ -15,12 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the profiles of the roster's stores in a register, so that all nodes agree on those of a store that is down.
  *
- * <p>What a live node has announced takes precedence over the register, and is written to it. A live node that announces
- * no profile runs an older version, so its entry is removed. The first live node on the roster does the writing, and any
- * other node does if the register stays out of date. Runs on the loop.
+ * <p>What a live node has announced takes precedence over the register, and is written to it. The first live node on
+ * the roster does the writing, and any other node does if the register stays out of date. Runs on the loop.
  */
 final class ProfileRegister {
-    /** Older versions read every eight bytes of the roster as a store, so the profiles can't be part of it. */
+    /** The roster's own register holds nothing but storage IDs. */
     static final String NAME = StorageRoster.REGISTER + "/profiles";
 
     private static final int CHECKS_BETWEEN_READS = 32;
@@ -52,15 +51,13 @@ final class ProfileRegister {
 
     /** Returns all known profiles, after correcting those of some stores by what their live nodes have announced. */
     StoreProfiles update(Set<Long> stores) {
-        if (isUsed()) {
-            var profiles = new TreeMap<>(latest.byStore());
-            for (long each : stores) {
-                if (context.isAlive(each)) {
-                    profiles.compute(each, (store, before) -> announcedBy(store).orElse(null));
-                }
+        var profiles = new TreeMap<>(latest.byStore());
+        for (long each : stores) {
+            if (context.isAlive(each)) {
+                announcedBy(each).ifPresent(profile -> profiles.put(each, profile));
             }
-            latest = new StoreProfiles(profiles);
         }
+        latest = new StoreProfiles(profiles);
         return latest;
     }
 
@@ -69,17 +66,12 @@ final class ProfileRegister {
     }
 
     private Optional<StoreProfile> announcedBy(long store) {
-        return store == context.self() ? network.ownProfile() : network.profileOf(store);
-    }
-
-    /** A node that is limited to an older protocol must place shards as its peers expect of that version. */
-    private boolean isUsed() {
-        return network.ownProfile().isPresent();
+        return store == context.self() ? Optional.of(network.ownProfile()) : network.profileOf(store);
     }
 
     /** Reads the register if only it can have the profile of one of these stores, and reports whether all went well. */
     void learn(Set<Long> stores, Consumer<Boolean> done) {
-        if (!isUsed() || stores.stream().allMatch(context::isAlive)) {
+        if (stores.stream().allMatch(context::isAlive)) {
             done.accept(true);
         } else {
             registers.read(NAME, register -> done.accept(adopt(register)));
@@ -88,10 +80,6 @@ final class ProfileRegister {
 
     /** Brings the entries of some stores up to date, and reports whether that has succeeded. */
     void record(Set<Long> stores, Consumer<Boolean> done) {
-        if (!isUsed()) {
-            done.accept(true);
-            return;
-        }
         registers.read(NAME, register -> {
             if (register == null) {
                 done.accept(false);
@@ -129,7 +117,7 @@ final class ProfileRegister {
     /** Called periodically to read or update the register. */
     void check(Set<Long> roster) {
         noteUnlisted(roster);
-        if (busy || !isUsed() || roster.isEmpty()) {
+        if (busy || roster.isEmpty()) {
             return;
         }
         waits = update(roster).equals(stored) ? 0 : waits + 1;
@@ -156,9 +144,6 @@ final class ProfileRegister {
     }
 
     private boolean isFirst(Set<Long> roster) {
-        return roster.stream()
-                .noneMatch(each -> each < context.self()
-                        && network.isLive(each)
-                        && network.profileOf(each).isPresent());
+        return roster.stream().noneMatch(each -> each < context.self() && network.isLive(each));
     }
 }

@@ -18,8 +18,8 @@ import java.util.List;
  * @param replicas the stores that replicate the shard
  * @param previousReplicas the stores that remain authoritative until the epoch is opened; empty for a new shard
  * @param opened whether a quorum of the replicas has caught up with the previous ones
- * @param baseline that quorum, for the last epoch that was opened. It is stored last: earlier versions don't read it,
- *     and omit it from the assignments they write, so it never describes the wrong epoch
+ * @param baseline that quorum, for the last epoch that was opened. It is stored last, and a stored assignment may
+ *     lack it
  */
 public record ShardAssignment(
         long epoch,

@@ -19,10 +19,9 @@ public interface StoreNetwork {
     /** Returns the live stores that were not on the roster when they announced themselves. */
     Set<Long> newStores();
 
-    /** Returns this node's profile, which is empty only if the node is limited to an older protocol. */
-    Optional<StoreProfile> ownProfile();
+    StoreProfile ownProfile();
 
-    /** Returns the profile that a live store has announced, which is empty if its node runs an older version. */
+    /** Returns the profile that a store's node has announced, or empty if that node is not alive. */
     Optional<StoreProfile> profileOf(long store);
 
     /** Returns the name of a store's node, for log messages. */

@@ -14,9 +14,8 @@ import java.util.stream.Collectors;
  * The stores on which each shard belongs, as a function of the roster and the profiles of its stores.
  *
  * <p>If every store has a profile, the placement is <i>balanced</i>: {@link OwnerChoice} bounds each store's load, and
- * {@link HolderChoice} spreads each shard over the zones. A store without a profile may run an older version, which
- * follows the hash ring alone. All nodes then do the same, because nodes that keep disagreeing would pass shards back
- * and forth.
+ * {@link HolderChoice} spreads each shard over the zones. A stored roster may list stores without a profile. Until
+ * their nodes have returned or been replaced, all nodes follow the hash ring alone.
  *
  * <p>The results are computed on demand and cached, because a cluster may have no sharded actors, and an owner checks
  * hundreds of shards several times a second. Not thread-safe.

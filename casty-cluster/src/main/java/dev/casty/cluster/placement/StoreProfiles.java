@@ -100,7 +100,7 @@ public record StoreProfiles(SortedMap<Long, StoreProfile> byStore) {
 
     /**
      * Reads the result of {@link #toBytes}, or the empty value of a register that has never been written. Trailing
-     * bytes are ignored, so that a later version can add to it.
+     * bytes are ignored.
      *
      * @throws MalformedException for any other input
      */

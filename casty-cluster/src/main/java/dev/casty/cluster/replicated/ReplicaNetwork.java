@@ -7,7 +7,6 @@ import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
 import dev.casty.cluster.replicated.eventual.EventualReplication;
-import dev.casty.cluster.replicated.journal.EntryLimit;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.replicated.ownership.ReplicaTransport;
 import dev.casty.cluster.replicated.quorum.ReplicationCodec;
@@ -17,9 +16,7 @@ import dev.casty.cluster.sharding.StoragePeers;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;
 import dev.casty.cluster.wire.PayloadCodec;
-import dev.casty.journal.Entry;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
     private final PeerLinks links;
-    private final EntryLimit limit;
     private final PeerStorages storages;
     private final EmbeddedAuthority authority;
     private final EventualReplication eventual;
@@ -41,13 +37,11 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
 
     ReplicaNetwork(
             PeerLinks links,
-            EntryLimit limit,
             PeerStorages storages,
             EmbeddedAuthority authority,
             EventualReplication eventual,
             Supplier<@Nullable QuorumOwnership> ownership) {
         this.links = links;
-        this.limit = limit;
         this.storages = storages;
         this.authority = authority;
         this.eventual = eventual;
@@ -59,9 +53,7 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
     @Override
     public void send(long storageId, ReplicationMessage message) {
         var link = linkTo(storageId);
-        boolean fits = !(message instanceof ReplicationMessage.Write write)
-                || (link != null && limit.allows(link, write.key(), write.entries()));
-        if (link != null && fits) {
+        if (link != null) {
             link.bulk()
                     .send(
                             message.shard(),
@@ -79,12 +71,6 @@ final class ReplicaNetwork implements StoragePeers, ReplicaTransport {
     public boolean isCongested(long storageId, long stateBytes, long bytesBeingRead) {
         var link = linkTo(storageId);
         return link != null && link.isCongested(bytesBeingRead + link.bulk().bytesAheadOf(stateBytes));
-    }
-
-    @Override
-    public boolean canSend(long storageId, String key, List<Entry> entries) {
-        var link = linkTo(storageId);
-        return link == null || limit.allows(link, key, entries);
     }
 
     @Override

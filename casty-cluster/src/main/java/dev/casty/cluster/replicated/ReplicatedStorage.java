@@ -6,7 +6,6 @@ import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.ServiceGap;
 import dev.casty.cluster.ownership.StartupReadiness;
@@ -16,7 +15,6 @@ import dev.casty.cluster.replicated.coordination.ExternalAuthority;
 import dev.casty.cluster.replicated.coordination.FounderReplacer;
 import dev.casty.cluster.replicated.eventual.EventualReplication;
 import dev.casty.cluster.replicated.eventual.VersionStore;
-import dev.casty.cluster.replicated.journal.EntryLimit;
 import dev.casty.cluster.replicated.journal.GenerationJournal;
 import dev.casty.cluster.replicated.journal.ReplicatedJournal;
 import dev.casty.cluster.replicated.journal.StaleJournalCheck;
@@ -56,7 +54,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedStorage implements ShardStorage {
     private final ShardContext context;
-    private final EntryLimit limit;
     private final GenerationJournal journal;
     private final ShardServices services;
     private final boolean hasJournal;
@@ -89,12 +86,6 @@ public final class ReplicatedStorage implements ShardStorage {
         var loop = context.loop();
         var transport = context.transport();
         var name = context.self().address().toString();
-        limit = new EntryLimit(
-                context.routing().limits(),
-                () -> context.links()
-                        .negotiation()
-                        .lacking(Capability.FRAGMENTS, context.view().members()),
-                text -> context.routing().local().warn(EntryLimit.class, text));
 
         // Local storage.
         hasJournal = privateJournal != null;
@@ -134,7 +125,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 versions,
                 services.actors(),
                 services.activator());
-        network = new ReplicaNetwork(context.links(), limit, storages, embeddedAuthority, eventual, () -> ownership);
+        network = new ReplicaNetwork(context.links(), storages, embeddedAuthority, eventual, () -> ownership);
         keyQueries = new KeyQueries(context.routing(), storages, shard -> strategyOf(shard.consistency()));
         if (authority != null) {
             createOwners(authority);
@@ -166,7 +157,6 @@ public final class ReplicatedStorage implements ShardStorage {
                 name -> name.consistency() == Consistency.ONE ? eventual : quorums,
                 actors,
                 context.loop(),
-                limit,
                 wakesActors,
                 context.closing());
     }

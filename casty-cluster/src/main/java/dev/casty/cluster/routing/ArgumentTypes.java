@@ -10,8 +10,8 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * Writes and checks the type signature of a spec's constructor arguments, for nodes that run another version of the
- * program. The signature follows the arguments, where older versions ignore it. Only composite arguments need one,
- * because the constructor's name contains the types of the others.
+ * program. The signature follows the arguments. Only composite arguments need one, because the
+ * constructor's name contains the types of the others.
  */
 final class ArgumentTypes {
     private ArgumentTypes() {}

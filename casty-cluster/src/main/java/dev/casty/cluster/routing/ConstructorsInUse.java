@@ -2,7 +2,6 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,8 +15,8 @@ public final class ConstructorsInUse {
     /** These limits are far above what a real program needs. */
     private static final int MAX_TYPES = 10_000;
 
-    /** Leaves room for the pseudo classes within a peer's limit. */
-    private static final int RESERVED_TYPES = 2;
+    /** Leaves room for the pseudo class of {@link #set} within a peer's limit. */
+    private static final int RESERVED_TYPES = 1;
 
     private static final int MAX_CONSTRUCTORS = 100;
     private static final int MAX_SIGNATURE_BYTES = 64 * 1024;
@@ -44,10 +43,8 @@ public final class ConstructorsInUse {
         return signatures;
     }
 
-    /** Writes the signatures, and lists each of {@code pseudoClasses} like a class without parameters. */
-    public void write(ByteBuf out, List<String> pseudoClasses) {
+    public void write(ByteBuf out) {
         var all = new TreeMap<>(signatures);
-        pseudoClasses.forEach(each -> all.put(each, Set.of("")));
         Primitives.writeVarint(out, all.size());
         all.forEach((type, each) -> {
             var some = Set.copyOf(each);
@@ -57,15 +54,13 @@ public final class ConstructorsInUse {
         });
     }
 
-    /** Reads another node's signatures. The result is empty if its version doesn't send them. */
+    /** Reads another node's signatures from untrusted input. */
     public static ConstructorsInUse read(ByteBuf in) {
         var read = new ConstructorsInUse();
-        if (in.isReadable()) {
-            for (int types = Primitives.readVarint(in, MAX_TYPES); types > 0; types--) {
-                var type = Primitives.readString(in, EncodedSpec.MAX_TYPE_BYTES);
-                for (int left = Primitives.readVarint(in, MAX_CONSTRUCTORS); left > 0; left--) {
-                    read.add(type, Primitives.readString(in, MAX_SIGNATURE_BYTES));
-                }
+        for (int types = Primitives.readVarint(in, MAX_TYPES); types > 0; types--) {
+            var type = Primitives.readString(in, EncodedSpec.MAX_TYPE_BYTES);
+            for (int left = Primitives.readVarint(in, MAX_CONSTRUCTORS); left > 0; left--) {
+                read.add(type, Primitives.readString(in, MAX_SIGNATURE_BYTES));
             }
         }
         return read;

@@ -27,7 +27,7 @@ public final class EncodedSpec {
 
     /** The number of array elements: the settings, followed by the arguments. */
     static final int PARTS = PlanCodec.PARTS + 1;
-    /** The passivation timeout comes first. It is omitted if unset, so that older nodes can read the spec. */
+    /** The passivation timeout comes first. It is omitted if unset. */
     static final int PARTS_WITH_PASSIVATION = PARTS + 1;
 
     private final String type;

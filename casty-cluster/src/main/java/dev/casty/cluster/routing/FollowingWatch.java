@@ -4,7 +4,6 @@ import dev.casty.AskException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.actor.host.Barrier;
@@ -120,10 +119,6 @@ final class FollowingWatch implements ActorCommand, Watcher {
 
     @Override
     public boolean sendRemote(PeerLink link, ActorAddress address) {
-        if (hasMoved && !link.supports(Capability.MOVED_WATCHES)) {
-            watchedStopped(target); // That node can't tell whether the actor has stopped in the meantime.
-            return true;
-        }
         var watches = target.context.watches();
         Runnable undo = () -> watches.unwatch(link, address, target, this);
         detach = undo;

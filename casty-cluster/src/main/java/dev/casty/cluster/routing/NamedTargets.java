@@ -4,8 +4,6 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.link.Capability;
-import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ActorPaths;
@@ -22,7 +20,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * name for as long as that is reachable.
  */
 public final class NamedTargets {
-    // The reasons in a NOT_HERE item. Without one, the actor may be on another node.
-    private static final int DELETED = 1;
-    private static final int STOPPED = 2;
 
     private final TargetContext context;
     private final boolean sharesJournal;
@@ -197,49 +191,15 @@ public final class NamedTargets {
 
     // ---- location updates: on the loop
 
-    /**
-     * Notifies the nodes without {@link Capability#STOP_NOTICES} that an actor exists on no node. Sends on the calling
-     * thread, because the deleting handler's reply could overtake a task on the loop. Thread-safe.
-     */
-    public void announceDeletionToOlderNodes(String name) {
-        olderNodes().forEach(each -> sendNotHere(each, name, DELETED));
-    }
-
-    /** Like {@link #announceDeletionToOlderNodes}, for an actor that is stopping. */
-    public void announceStopToOlderNodes(String name) {
-        olderNodes()
-                .filter(each -> each.supports(Capability.PENDING_SPAWNS))
-                .forEach(each -> sendNotHere(each, name, STOPPED));
-    }
-
-    private Stream<PeerLink> olderNodes() {
-        return context.links().negotiation().hasMetOlderVersion()
-                ? context.links().all().stream().filter(each -> each.lacks(Capability.STOP_NOTICES))
-                : Stream.empty();
-    }
-
-    /** The earliest versions ignore the reason. */
-    private static void sendNotHere(PeerLink to, String name, int reason) {
-        to.sendWithoutBlocking(out -> {
-            Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name);
-            out.writeByte(reason);
-        });
-    }
-
-    /** Handles a node's notice that it doesn't host an actor, or an older node's notice of a stop or a deletion. */
+    /** Handles a node's notice that it doesn't host an actor. */
     public void onNotHere(PeerLink from, ByteBuf item) {
         var name = Primitives.readString(item, ActorAddress.MAX_NAME_BYTES);
-        int reason = item.isReadable() ? item.readByte() : 0;
         var shard = shardOf(name);
-        if (shard != null && reason == 0) {
+        if (shard != null) {
             shard.doubt(from.peer());
         }
         var target = cacheOf(shard).existing(name);
-        if (target != null && reason == STOPPED) {
-            target.stopped();
-        } else if (target != null && reason != 0) {
-            target.moved(null);
-        } else if (target != null) {
+        if (target != null) {
             target.invalidate(from);
         }
     }

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether this node and nodes with other versions of the program can create each other's clustered actors. Each
- * node announces the constructors that it has used, except for nodes on older Casty versions. Thread-safe.
+ * node announces the constructors that it has used. Thread-safe.
  */
 public final class ProgramCompatibility {
-    /** Announced like a class, with the names of all classes in place of signatures. Older versions ignore it. */
+    /** Announced like a class, with the names of all classes in place of signatures.  */
     private static final String CLASSES = "@classes";
 
     private static final int CLASSES_PER_SIGNATURE = 100;
@@ -41,7 +41,7 @@ public final class ProgramCompatibility {
     private final TypeIndex types;
     private final List<String> classes;
 
-    /** The classes of the peers whose release announces them. */
+    /** The classes that each peer has announced. */
     private final Map<Peer, Set<String>> peerClasses = new ConcurrentHashMap<>();
 
     /** The announced releases that differ from this node's. */
@@ -100,9 +100,9 @@ public final class ProgramCompatibility {
         own.add(encoded.type(), encoded.arguments().signature());
     }
 
-    /** Writes this node's announcement, with further names that are not classes. */
-    public void write(ByteBuf out, List<String> pseudoClasses) {
-        own.write(out, pseudoClasses);
+    /** Writes this node's announcement. */
+    public void write(ByteBuf out) {
+        own.write(out);
     }
 
     /** Sets the description of this node's {@code keyedScope} for all further announcements. */

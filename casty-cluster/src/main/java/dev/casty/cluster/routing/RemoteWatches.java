@@ -73,7 +73,6 @@ public final class RemoteWatches {
         }
     }
 
-    /** Earlier versions ignore the watcher's name. */
     private boolean send(int kind, PeerLink link, long number, ActorAddress address, String watcher) {
         return link.send(out -> {
             Primitives.writeVarint(out.writeByte(kind), number);

@@ -13,7 +13,7 @@ import java.util.List;
  * @param stores a quorum of that epoch's replicas
  */
 public record Baseline(long epoch, List<Long> stores) {
-    /** Accepts every copy. Used for a new shard, or if an earlier version wrote the assignment last. */
+    /** Accepts every copy. Used for a new shard, and for a stored assignment that has no baseline. */
     public static final Baseline NONE = new Baseline(0, List.of());
 
     public Baseline {

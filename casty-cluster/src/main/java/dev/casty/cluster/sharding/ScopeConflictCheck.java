@@ -1,7 +1,6 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.AskException;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
@@ -79,7 +78,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private void query(List<Peer> others, String path, String type, Consumer<@Nullable Conflict> callback) {
         long requestId = ++lastRequestId;
         var recipients = new HashSet<>(others);
-        recipients.removeIf(each -> !links.negotiation().supports(each, Capability.SCOPE_QUERIES));
+        recipients.removeIf(each -> !links.introductions().isIntroduced(each));
         recipients.removeAll(unresponsive);
         var peers = List.copyOf(recipients);
         recipients.add(self);

@@ -1,6 +1,5 @@
 package dev.casty.cluster.sharding;
 
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.wire.Primitives;
@@ -20,7 +19,7 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>Two nodes exchange their summaries whenever they meet, which covers joins, restarts and healed partitions. Until
- *       a node has the summary of every member, it rules nothing out. An older node never sends one.
+ *       a node has the summary of every member, it rules nothing out.
  *   <li>A node announces a further kind or scope to all members when it first stores it, or is about to create such an
  *       actor. Each response reports the scopes that the member knows for that kind.
  *   <li>A node relies on its knowledge of a kind only once a majority has responded to its own announcement. Of two nodes
@@ -230,9 +229,9 @@ public final class ScopeExchange {
         exchangeWith(peer);
     }
 
-    /** Exchanges summaries with a peer, if it has announced that it can. */
+    /** Exchanges summaries with a peer, once it has introduced itself. */
     public void exchangeWith(Peer peer) {
-        if (withoutSummary.contains(peer) && context.links().negotiation().supports(peer, Capability.SCOPE_SUMMARIES)) {
+        if (withoutSummary.contains(peer) && context.links().introductions().isIntroduced(peer)) {
             send(peer, true, own, summary -> onSummary(peer, summary), () -> {});
         }
     }

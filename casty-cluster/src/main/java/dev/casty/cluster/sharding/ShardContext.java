@@ -17,7 +17,6 @@ import java.util.random.RandomGenerator;
 /**
  * The components of a node on which its sharded actors depend.
  *
- * @param zone the zone that the node declares, or an empty string
  * @param closing whether the node is closing
  */
 public record ShardContext(
@@ -28,7 +27,6 @@ public record ShardContext(
         NamedTargets targets,
         RandomGenerator random,
         OwnershipSettings settings,
-        String zone,
         BooleanSupplier closing,
         StartupHold hold) {
     public Peer self() {
@@ -44,6 +42,6 @@ public record ShardContext(
     }
 
     public MemberRoles roles() {
-        return new MemberRoles(self(), view, links().negotiation());
+        return new MemberRoles(self(), view, links().introductions());
     }
 }

@@ -1,12 +1,10 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.CoordinatedHosting;
-import dev.casty.cluster.link.Capabilities;
-import dev.casty.cluster.link.Capability;
+import dev.casty.cluster.link.Introduction;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
-import dev.casty.cluster.link.Protocol1;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.placement.StoreProfile;
@@ -46,7 +44,6 @@ public final class ShardNetwork implements StoreNetwork {
 
         links = context.links();
         match = context.factory().compatibility();
-        links.negotiation().declareZone(context.zone());
     }
     // ---- outgoing
 
@@ -71,22 +68,19 @@ public final class ShardNetwork implements StoreNetwork {
     }
 
     @Override
-    public Optional<StoreProfile> ownProfile() {
-        return profile(links.negotiation().announced(), storage.hasJournal());
+    public StoreProfile ownProfile() {
+        return profile(links.introductions().own(), storage.hasJournal());
     }
 
     @Override
     public Optional<StoreProfile> profileOf(long storageId) {
         return Optional.ofNullable(storages.livePeer(storageId))
-                .flatMap(links.negotiation()::of)
-                .flatMap(each -> profile(each, storages.hasJournal(storageId)));
+                .flatMap(links.introductions()::of)
+                .map(each -> profile(each, storages.hasJournal(storageId)));
     }
 
-    private Optional<StoreProfile> profile(Capabilities node, boolean hasJournal) {
-        if (!node.has(Capability.BALANCED_PLACEMENT)) {
-            return Optional.empty();
-        }
-        return Optional.of(storage.sharesJournal() ? StoreProfile.SHARED : new StoreProfile(node.zone(), hasJournal));
+    private StoreProfile profile(Introduction node, boolean hasJournal) {
+        return storage.sharesJournal() ? StoreProfile.SHARED : new StoreProfile(node.zone(), hasJournal);
     }
 
     @Override
@@ -117,18 +111,10 @@ public final class ShardNetwork implements StoreNetwork {
     /** Handles a peer's storage announcement. */
     public void onAnnouncement(PeerLink from, ByteBuf item) {
         var announcement = StorageAnnouncement.read(item);
-        if (!storage.peers().admit(from.peer(), announcement)) {
+        var constructors = ConstructorsInUse.read(item);
+        if (!links.introductions().admit(from.peer(), item) || !storage.peers().admit(from.peer(), announcement)) {
             return;
         }
-        var constructors = ConstructorsInUse.read(item);
-        links.negotiation()
-                .onIntroduction(
-                        from,
-                        item,
-                        Protocol1.capabilities(
-                                announcement.supportsScopeQueries(),
-                                announcement.supportsInspection(),
-                                constructors.all().keySet()));
         storages.onAnnouncement(from.peer(), announcement);
 
         if (announcement.sharesJournal() != storage.sharesJournal()) {
@@ -176,9 +162,11 @@ public final class ShardNetwork implements StoreNetwork {
         var owners = coordinated.owners();
         boolean isNew = owners != null && owners.roster().needsAdding();
         var announcement = storage.peers().announcement(isNew);
-        links.negotiation().introduce(links.to(peer), (out, pseudoClasses) -> {
-            announcement.write(out);
-            match.write(out, pseudoClasses);
+        var link = links.to(peer);
+        links.introductions().introduce(link);
+        link.send(out -> {
+            announcement.write(out.writeByte(ItemKind.STORE));
+            match.write(out);
         });
     }
 
@@ -203,7 +191,7 @@ public final class ShardNetwork implements StoreNetwork {
     public void forget(Peer peer) {
         storages.forget(peer);
         match.forget(peer);
-        links.negotiation().forget(peer);
+        links.introductions().forget(peer);
         storage.peers().forget(peer);
     }
 }

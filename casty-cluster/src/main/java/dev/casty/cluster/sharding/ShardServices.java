@@ -213,14 +213,6 @@ public final class ShardServices implements ResidentActors {
                 .thenApply(entries -> new Stored(entries.size(), ShardedEntry.unwrap(entries)));
     }
 
-    /** Runs before the deletion is written, and therefore before the handler's reply is sent. */
-    @Override
-    public void onDeletion(String key) {
-        if (!ShardedName.parse(key).isChild()) {
-            context.targets().announceDeletionToOlderNodes(key);
-        }
-    }
-
     /** Lets spawns send their spec again, so that they recreate an actor whose creation was lost. */
     public void forgetLocations() {
         context.view()

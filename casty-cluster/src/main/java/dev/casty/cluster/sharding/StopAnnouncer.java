@@ -1,7 +1,6 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.RouteHolders;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ActorPaths;
@@ -59,9 +58,6 @@ public final class StopAnnouncer {
         boolean isDeletion =
                 cell.actorType().durable() && cell.isOnOwnThread() && (cell.leavesTombstone() || !cell.leavesState());
         var name = ActorPaths.nameOf(cell);
-        if (isSharded && !isKeyed) {
-            context.targets().announceStopToOlderNodes(name);
-        }
         // The directory announces the other stops of actors without a shard.
         if (isSharded ? isKeyed && !(isDeletion && holders.hasKeyedSpawns()) : !isDeletion || cell.isStopped()) {
             return DONE;
@@ -107,7 +103,7 @@ public final class StopAnnouncer {
     private CompletableFuture<?> send(String name, Map<Peer, StopNotice> notices) {
         var awaited = new LinkedHashMap<Peer, CompletableFuture<Boolean>>();
         notices.forEach((peer, notice) -> {
-            if (context.links().negotiation().supports(peer, Capability.STOP_NOTICES)) {
+            if (context.links().introductions().isIntroduced(peer)) {
                 var acknowledgment = send(peer, notice);
                 if (!unresponsive.contains(peer)) {
                     awaited.put(peer, acknowledgment);

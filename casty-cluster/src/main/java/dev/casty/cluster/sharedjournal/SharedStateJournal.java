@@ -171,9 +171,6 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
     }
 
     private Entry frame(String key, Entry.Kind kind, EntryContent.Sealed content, EncodedSpec spec) {
-        if (kind == Entry.Kind.DELETION) {
-            actors.onDeletion(key);
-        }
         // The first change is the whole state, and a snapshot records the spec.
         boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
         return ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, content.payload(), spec);

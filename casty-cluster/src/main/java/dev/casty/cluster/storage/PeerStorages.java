@@ -128,20 +128,16 @@ public final class PeerStorages {
 
     /** Returns whether all live peers have announced their storage ID. */
     public boolean allAnnounced() {
-        return view.others().stream().allMatch(announcements::containsKey);
+        return view.others().stream().allMatch(this::hasAnnounced);
     }
 
-    public boolean supportsReconfiguration(Peer peer) {
-        var announcement = announcements.get(peer);
-        return announcement != null && announcement.supportsReconfiguration();
+    public boolean hasAnnounced(Peer peer) {
+        return announcements.containsKey(peer);
     }
 
-    public List<Peer> peersSupportingReconfiguration() {
-        return view.others().stream().filter(this::supportsReconfiguration).toList();
-    }
-
-    public boolean allSupportReconfiguration() {
-        return view.others().stream().allMatch(this::supportsReconfiguration);
+    /** Returns the live peers that have announced their storage ID. */
+    public List<Peer> announcedPeers() {
+        return view.others().stream().filter(this::hasAnnounced).toList();
     }
 
     /** Returns whether the node with this storage ID has a journal that survives a restart. */

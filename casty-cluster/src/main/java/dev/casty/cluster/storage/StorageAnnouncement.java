@@ -1,52 +1,36 @@
 package dev.casty.cluster.storage;
 
+import dev.casty.cluster.previous.Capabilities;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The message in which a node tells each new peer its storage ID and capabilities. Early Casty versions send and read
- * only the ID.
+ * The message in which a node describes its storage to each new peer.
  *
- * @param supportsScopeQueries whether the node answers queries for states in other scopes
- * @param supportsReconfiguration whether it supports changes to the founders
  * @param hasJournal whether its promises survive a restart, which qualifies it as a founder
- * @param supportsInspection whether it answers inspection requests
  * @param sharesJournal whether it uses a shared journal
  * @param isNew whether it has yet to be added to the nodes that shards are assigned to
  * @param isStale whether it has found its journal to be stale, which it announces to all peers immediately
  * @param voters the newest voter configuration that it knows
  */
 public record StorageAnnouncement(
-        long storageId,
-        boolean supportsScopeQueries,
-        boolean supportsReconfiguration,
-        boolean hasJournal,
-        boolean supportsInspection,
-        boolean sharesJournal,
-        boolean isNew,
-        boolean isStale,
-        VoterConfig voters) {
-    private static final int SUPPORTS_SCOPE_QUERIES = 1;
-    private static final int SUPPORTS_RECONFIGURATION = 2;
+        long storageId, boolean hasJournal, boolean sharesJournal, boolean isNew, boolean isStale, VoterConfig voters) {
     private static final int HAS_JOURNAL = 4;
     private static final int HAS_VOTERS = 8;
-    private static final int SUPPORTS_INSPECTION = 16;
     private static final int SHARES_JOURNAL = 32;
     private static final int IS_NEW = 64;
     private static final int IS_STALE = 128;
 
     /** Returns the announcement of a node that uses a shared journal. */
     public static StorageAnnouncement ofSharedJournal(long storageId, boolean isNew) {
-        return new StorageAnnouncement(storageId, true, true, false, true, true, isNew, false, VoterConfig.NONE);
+        return new StorageAnnouncement(storageId, false, true, isNew, false, VoterConfig.NONE);
     }
 
     public void write(ByteBuf out) {
         boolean hasVoters = voters.number() >= 0;
         out.writeLong(storageId)
-                .writeByte((supportsScopeQueries ? SUPPORTS_SCOPE_QUERIES : 0)
-                        | (supportsReconfiguration ? SUPPORTS_RECONFIGURATION : 0)
+                .writeByte(Capabilities.STORAGE_FLAGS
                         | (hasJournal ? HAS_JOURNAL : 0)
-                        | (supportsInspection ? SUPPORTS_INSPECTION : 0)
                         | (sharesJournal ? SHARES_JOURNAL : 0)
                         | (isNew ? IS_NEW : 0)
                         | (isStale ? IS_STALE : 0)
@@ -59,13 +43,10 @@ public record StorageAnnouncement(
     /** Reads an announcement from untrusted input. */
     public static StorageAnnouncement read(ByteBuf in) {
         long storageId = Primitives.readLong(in);
-        int flags = in.isReadable() ? Primitives.readByte(in) : 0;
+        int flags = Primitives.readByte(in);
         return new StorageAnnouncement(
                 storageId,
-                (flags & SUPPORTS_SCOPE_QUERIES) != 0,
-                (flags & SUPPORTS_RECONFIGURATION) != 0,
                 (flags & HAS_JOURNAL) != 0,
-                (flags & SUPPORTS_INSPECTION) != 0,
                 (flags & SHARES_JOURNAL) != 0,
                 (flags & IS_NEW) != 0,
                 (flags & IS_STALE) != 0,

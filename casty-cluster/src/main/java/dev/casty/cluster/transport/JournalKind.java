@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
  * because all nodes of a cluster must use the same kind.
  */
 public enum JournalKind {
-    /** Not declared, as by earlier versions. */
+    /** Not declared yet. */
     UNKNOWN(0),
     /** The node's own journal, if it has one. */
     OWN(1),
@@ -28,8 +28,7 @@ public enum JournalKind {
         out.writeByte(code);
     }
 
-    public static JournalKind read(ByteBuf in) {
-        int code = in.isReadable() ? in.readByte() : UNKNOWN.code;
+    public static JournalKind of(int code) {
         return code == OWN.code ? OWN : code == SHARED.code ? SHARED : UNKNOWN;
     }
 }

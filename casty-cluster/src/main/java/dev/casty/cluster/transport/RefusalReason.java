@@ -7,7 +7,10 @@ public enum RefusalReason {
     /** The dialer belongs to another cluster. */
     OTHER_CLUSTER(1, "other cluster", "nodes of one cluster need the same cluster id"),
     /** The nodes have no protocol version in common. */
-    NO_COMMON_VERSION(2, "no common protocol version", "run the same or adjacent versions of Casty on both nodes"),
+    NO_COMMON_VERSION(
+            2,
+            "no common protocol version",
+            "upgrade the older node one release of Casty at a time, or stop all nodes and upgrade them together"),
     /** The dialed address is not this node's advertised address. */
     NOT_THIS_NODE(3, "not this node", "the name resolves to a node that advertises a different address"),
     /** A node has dialed itself through an alias. */

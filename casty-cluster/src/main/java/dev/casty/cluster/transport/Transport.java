@@ -17,8 +17,11 @@ public interface Transport extends AutoCloseable {
     /** The maximum size of a frame in bytes. */
     int MAX_FRAME = 256 * 1024;
 
-    /** The newest version of the wire protocol. Version 2 adds capabilities and one format for all requests. */
+    /** The version of the wire protocol. A release raises it if it changes what nodes send. */
     int VERSION = 2;
+
+    /** The version that the previous release speaks, which is the only other one that a node supports. */
+    int PREVIOUS_VERSION = 2;
 
     /** Returns the advertised address, with the actual port if port 0 was requested. */
     NodeAddress address();
@@ -30,14 +33,6 @@ public interface Transport extends AutoCloseable {
 
     /** Returns the identity that new connections must match. Open ones stay until {@linkplain #reject rejected}. */
     ClusterIdentity identity();
-
-    /** Returns the newest protocol version that this node offers. Only a simulated node can be limited. */
-    default int newestVersion() {
-        return VERSION;
-    }
-
-    /** Returns the protocol version of the connection to a peer, or 0 if there is none. Call it on the loop. */
-    int versionWith(Peer peer);
 
     /** Starts accepting connections and delivering frames. Call it once, before sending. */
     void start(Peer self, Receiver receiver);

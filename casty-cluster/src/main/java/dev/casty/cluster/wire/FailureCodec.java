@@ -39,7 +39,7 @@ public final class FailureCodec {
 
     private static final int QUORUM_UNAVAILABLE = 11;
 
-    /** Ends the text of a failure that is known to have had no effect, if its kind doesn't imply that. Older nodes show it as text. */
+    /** Ends the text of a failure that is known to have had no effect, if its kind doesn't imply that.  */
     private static final String NOT_PROCESSED = " (not processed)";
 
     private static final int MAX_TEXT_BYTES = 8192;

@@ -34,7 +34,6 @@ class DirectoryAntiEntropyTest {
             var loop = node.transport().loop();
             comparisons = new DirectoryAntiEntropy(
                     directory,
-                    new HomeNodes(node.self(), view),
                     new HandoffTracker(view, loop),
                     new DirectoryGossip(node.links(), view, loop, random, 3),
                     node.links(),
@@ -69,7 +68,7 @@ class DirectoryAntiEntropyTest {
         agenda.runUntil(SECOND);
 
         assertThat(here.comparisons.isSynced()).isTrue();
-        assertThat(here.directory.sums(false)).isEqualTo(there.directory.sums(false));
+        assertThat(here.directory.sums()).isEqualTo(there.directory.sums());
         assertThat(here.directory.size()).isEqualTo(3);
         assertThat(here.directory.find("of-both").orElseThrow().version()).isEqualTo(2);
     }

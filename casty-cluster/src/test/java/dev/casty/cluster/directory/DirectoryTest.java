@@ -58,7 +58,7 @@ class DirectoryTest {
         other.merge(registration("stops", 7, State.GONE), 0);
         other.expireTombstones(MINUTE, 2 * MINUTE);
 
-        assertThat(other.sums(true)).isEqualTo(directory.sums(true));
+        assertThat(other.sums()).isEqualTo(directory.sums());
         assertThat(other.merge(registration("stops", 7, State.GONE), 0)).isFalse();
         // A new actor with that name must supersede the tombstone that other nodes still hold.
         var again = registration("stops", other.latest() + 1, State.ACTIVE);

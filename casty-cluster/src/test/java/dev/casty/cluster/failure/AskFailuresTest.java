@@ -177,15 +177,15 @@ class AskFailuresTest {
     }
 
     @Test
-    void theFormatIsCompatibleWithOlderVersions() {
+    void theSummaryAloneDescribesTheCause() {
         var bytes = Unpooled.buffer();
         var failure = new ActorFailedException("/cart failed", new IllegalStateException("declined"));
         FAILURES.write(bytes, failure);
         assertThat(FailureCodec.read(bytes).toException()).cause().isInstanceOf(RemoteFailure.class);
 
-        var old = Unpooled.buffer();
-        FailureCodec.write(old, failure);
-        assertThat(FAILURES.read(old).toException())
+        var summary = Unpooled.buffer();
+        FailureCodec.write(summary, failure);
+        assertThat(FAILURES.read(summary).toException())
                 .cause()
                 .isInstanceOf(RemoteFailure.class)
                 .hasMessageContaining("declined");

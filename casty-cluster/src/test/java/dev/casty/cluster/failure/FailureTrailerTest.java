@@ -54,15 +54,8 @@ class FailureTrailerTest {
         "/till answered Charge with a failure: java.io.IOException, true",
         "/till failed while handling Charge: it failed to answer me: with a failure, false",
     })
-    void withoutATrailerTheMessageDeterminesLateness(String text, boolean isLate) {
-        var failure = read(written(new ActorFailedException(text, new IOException())));
-        assertThat(failure instanceof ClassifiedFailure known && !known.isPermanent())
-                .isEqualTo(isLate);
-        assertThat(failure.toException()).hasMessage(text);
-    }
-
     @Test
-    void aMessageThatWasNotHandledAtAllIsNotLate() {
+    void aFailureWithoutATrailerIsNotLate() {
         var failure = read(written(new MailboxFullException("/till failed to answer Charge")));
         assertThat(failure).isNotInstanceOf(ClassifiedFailure.class);
     }

@@ -12,14 +12,13 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each request gets one response or failure, in the format that its peer knows. */
+/** Each request gets one response or failure. */
 class PeerRequestsTest {
     private static final long SECOND = 1_000_000_000;
 
@@ -29,21 +28,21 @@ class PeerRequestsTest {
     /** The items that any node has received, in hexadecimal. */
     private final List<String> items = new ArrayList<>();
 
-    private LinkedNode server(int version) {
-        var server = client.another(version);
+    private LinkedNode server() {
+        var server = client.another();
         for (var node : List.of(client, server)) {
             node.onItem((from, item) -> {
                 items.add(ByteBufUtil.hexDump(item));
-                assertThat(node.links().requests().received(from, Primitives.readByte(item), item))
-                        .isTrue();
+                switch (Primitives.readByte(item)) {
+                    case ItemKind.REQUEST -> node.links().requests().onRequest(from, item);
+                    case ItemKind.RESPONSE -> node.links().requests().onResponse(from, item);
+                    default -> throw new AssertionError(items);
+                }
             });
         }
-        client.links()
-                .negotiation()
-                .onIntroduction(
-                        client.to(server),
-                        Unpooled.EMPTY_BUFFER,
-                        new Capabilities(version, Set.of(Capability.values())));
+        var introduction = Unpooled.buffer();
+        server.links().introductions().own().write(introduction);
+        client.links().introductions().onIntroduction(server.self(), introduction);
         return server;
     }
 
@@ -62,20 +61,15 @@ class PeerRequestsTest {
         return response.exceptionNow().getMessage();
     }
 
-    /** The items of protocol 1 are those of the released versions, and must never change. */
     @ParameterizedTest
     @CsvSource({
-        "1, OTHER_SCOPE, 280107, 290108",
-        "1, INSPECTION, 2a0107, 2b0108",
-        "1, KEYS, 320107, 330108",
-        "1, ADMIN, 3c000000000000000107, 3d00000000000000010108",
-        "2, INSPECTION, 41010107, 42010108",
-        "2, KEYS, 41010207, 42010108",
-        "2, ADMIN, 41010307, 42010108",
-        "2, OTHER_SCOPE, 41010407, 42010108"
+        "INSPECTION, 41010107, 42010108",
+        " KEYS, 41010207, 42010108",
+        " ADMIN, 41010307, 42010108",
+        " OTHER_SCOPE, 41010407, 42010108"
     })
-    void aRequestHasTheFormatOfItsPeer(int version, RequestKind kind, String request, String response) {
-        var server = server(version);
+    void requestsAndResponsesKeepTheirBytes(RequestKind kind, String request, String response) {
+        var server = server();
         server.links().requests().serve(kind, body -> {
             int next = body.readByte() + 1;
             return completedFuture(out -> out.writeByte(next));
@@ -85,32 +79,27 @@ class PeerRequestsTest {
         assertThat(items).containsExactly(request, response);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, ADMIN", "2, KEYS"})
-    void aFailureIsReportedWithItsReason(int version, RequestKind kind) {
-        var server = server(version);
-        server.links().requests().serve(kind, body -> failedFuture(new IllegalStateException("the disk is full")));
-
-        assertThat(failureOf(ask(server, kind))).isEqualTo("the disk is full");
-    }
-
     @Test
-    void aFailureThatProtocol1CannotExpressIsNotSent() {
-        assertThat(ask(server(1), RequestKind.INSPECTION)).isNotDone();
-        assertThat(items).hasSize(1);
+    void aFailureIsReportedWithItsReason() {
+        var server = server();
+        server.links()
+                .requests()
+                .serve(RequestKind.KEYS, body -> failedFuture(new IllegalStateException("the disk is full")));
+
+        assertThat(failureOf(ask(server, RequestKind.KEYS))).isEqualTo("the disk is full");
     }
 
     @Test
     void aResponseThatIsTooLargeBecomesAFailure() {
-        var server = server(2);
+        var server = server();
         server.links().requests().serve(RequestKind.KEYS, body -> completedFuture(out -> out.writeZero(1 << 20)));
 
         assertThat(failureOf(ask(server, RequestKind.KEYS))).contains("exceeds maxMessageBytes");
     }
 
     @Test
-    void aKindOfALaterVersionIsRefusedWithoutClosingTheConnection() {
-        var server = server(2);
+    void anUnknownKindIsRefusedWithoutClosingTheConnection() {
+        var server = server();
 
         client.to(server)
                 .send(out -> out.writeByte(ItemKind.REQUEST).writeByte(9).writeByte(200));
@@ -120,22 +109,22 @@ class PeerRequestsTest {
     }
 
     @Test
-    void nothingIsSentToAPeerWithoutTheCapability() {
-        var server = server(2);
-        client.links().negotiation().forget(server.self());
+    void nothingIsSentToAPeerThatHasNotIntroducedItself() {
+        var server = server();
+        client.links().introductions().forget(server.self());
 
-        assertThat(failureOf(ask(server, RequestKind.ADMIN))).contains("earlier version of Casty");
+        assertThat(failureOf(ask(server, RequestKind.ADMIN))).contains("joining or leaving");
         assertThat(items).isEmpty();
     }
 
     @Test
     void onlyThePeerThatWasAskedCanRespond() {
-        var server = server(2);
+        var server = server();
         var answer = new CompletableFuture<Consumer<ByteBuf>>();
         server.links().requests().serve(RequestKind.KEYS, body -> answer);
         var response = ask(server, RequestKind.KEYS);
 
-        server(2).to(client).send(out -> out.writeBytes(ByteBufUtil.decodeHexDump("42010163")));
+        server().to(client).send(out -> out.writeBytes(ByteBufUtil.decodeHexDump("42010163")));
         settle();
         answer.complete(out -> out.writeByte(8));
         settle();
@@ -145,8 +134,8 @@ class PeerRequestsTest {
 
     @Test
     void requestsFailWhenTheirPeerIsDeclaredDeadOrThisNodeCloses() {
-        var dead = server(2);
-        var alive = server(2);
+        var dead = server();
+        var alive = server();
         List.of(dead, alive)
                 .forEach(each -> each.links().requests().serve(RequestKind.KEYS, body -> new CompletableFuture<>()));
         var first = ask(dead, RequestKind.KEYS);

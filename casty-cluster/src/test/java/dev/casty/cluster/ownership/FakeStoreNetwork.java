@@ -18,13 +18,13 @@ public record FakeStoreNetwork(Set<Long> liveStores, Set<Long> newStores) implem
     }
 
     @Override
-    public Optional<StoreProfile> ownProfile() {
-        return Optional.of(StoreProfile.SHARED);
+    public StoreProfile ownProfile() {
+        return StoreProfile.SHARED;
     }
 
     @Override
     public Optional<StoreProfile> profileOf(long store) {
-        return ownProfile();
+        return Optional.of(ownProfile());
     }
 
     @Override

@@ -32,9 +32,9 @@ class ProfileRegisterTest {
     private final List<String> writes = new ArrayList<>();
 
     /** The profile that each live node has announced. */
-    private final Map<Long, Optional<StoreProfile>> live = new HashMap<>();
+    private final Map<Long, StoreProfile> live = new HashMap<>();
 
-    /** The live nodes of this version. */
+    /** The live nodes that check the roster. */
     private final Map<Long, RosterTracker> nodes = new TreeMap<>();
 
     private final class ImmediateAuthority implements Authority {
@@ -81,13 +81,13 @@ class ProfileRegisterTest {
         }
 
         @Override
-        public Optional<StoreProfile> ownProfile() {
-            return profileOf(self);
+        public StoreProfile ownProfile() {
+            return profileOf(self).orElseThrow();
         }
 
         @Override
         public Optional<StoreProfile> profileOf(long store) {
-            return live.getOrDefault(store, Optional.empty());
+            return Optional.ofNullable(live.get(store));
         }
 
         @Override
@@ -115,7 +115,7 @@ class ProfileRegisterTest {
         var client = new RegisterClient(new ImmediateAuthority(), loop);
         var node = new RosterTracker(
                 new OwnershipContext(store, client, loop, settings, new Network(store), null, new StartupHold(false)));
-        live.put(store, Optional.of(new StoreProfile(zone, true)));
+        live.put(store, new StoreProfile(zone, true));
         nodes.put(store, node);
         return node;
     }
@@ -123,11 +123,6 @@ class ProfileRegisterTest {
     private void stop(long store) {
         live.remove(store);
         nodes.remove(store);
-    }
-
-    private void rollBack(long store) {
-        stop(store);
-        live.put(store, Optional.empty());
     }
 
     private void check(int times) {
@@ -183,22 +178,13 @@ class ProfileRegisterTest {
     }
 
     @Test
-    void anOlderNodeReturnsAllToTheRingEvenWhileItIsDown() {
-        rollBack(1);
-        check(1);
-        assertThat(nodes.values()).noneMatch(each -> each.placement().isBalanced());
-
-        stop(1);
+    void aStoredRosterWithoutProfilesFollowsTheRingUntilAllItsNodesHaveReturned() {
+        List.of(1L, 2L, 3L).forEach(this::stop);
+        registers.remove(ProfileRegister.NAME);
+        start(2, "zone-2");
         start(3, "zone-3");
         check(20);
-
         assertThat(nodes.values()).noneMatch(each -> each.placement().isBalanced());
-    }
-
-    @Test
-    void theNodesSwitchOnceTheLastOlderNodeIsUpgraded() {
-        rollBack(1);
-        check(20);
 
         start(1, "zone-1");
         check(1);
@@ -209,11 +195,12 @@ class ProfileRegisterTest {
     @Test
     void anotherNodeUpdatesTheRegisterIfTheFirstDoesNot() {
         nodes.remove(1L);
-        rollBack(3);
+        start(3, "elsewhere");
 
         check(20);
 
-        assertThat(stored()).containsExactly(1L, 2L);
+        assertThat(StoreProfiles.of(registers.get(ProfileRegister.NAME).value()).zoneOf(3))
+                .isEqualTo("elsewhere");
     }
 
     @Test

@@ -23,10 +23,11 @@ class ShardAssignmentTest {
     }
 
     @Test
-    void theBaselineFollowsEverythingThatEarlierVersionsRead() {
-        var earlier = UNOPENED.open(Baseline.NONE).toBytes();
+    void aStoredAssignmentMayEndBeforeItsBaseline() {
+        var withoutBaseline = UNOPENED.open(Baseline.NONE).toBytes();
 
-        assertThat(UNOPENED.open(BASELINE).toBytes()).startsWith(earlier);
-        assertThat(ShardAssignment.of(new Register(1, earlier)).baseline()).isEqualTo(Baseline.NONE);
+        assertThat(UNOPENED.open(BASELINE).toBytes()).startsWith(withoutBaseline);
+        assertThat(ShardAssignment.of(new Register(1, withoutBaseline)).baseline())
+                .isEqualTo(Baseline.NONE);
     }
 }

@@ -242,7 +242,7 @@ class PlacementTest {
                 .allSatisfy(shard -> assertThat(derived.storesOf(shard)).isEqualTo(fresh.storesOf(shard)));
     }
 
-    /** Nodes of different releases compute this independently, so a change needs a new capability. */
+    /** Nodes of different releases compute this independently, so a change needs a new protocol version. */
     @Test
     void theResultNeverChanges() {
         add(4, "a");

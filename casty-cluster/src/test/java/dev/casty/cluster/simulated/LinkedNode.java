@@ -50,12 +50,7 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
 
     /** Adds another node to this node's network. */
     public LinkedNode another() {
-        return another(Transport.VERSION);
-    }
-
-    /** Adds a node whose newest protocol version is the given one. */
-    public LinkedNode another(int version) {
-        var added = transport.another().limitedTo(version);
+        var added = transport.another();
         return new LinkedNode(added, added.address().port());
     }
 

@@ -21,7 +21,6 @@ public final class SimulatedTransport implements Transport {
     private Peer self;
     private Receiver receiver;
     private boolean cut;
-    private int newestVersion = VERSION;
 
     private SimulatedTransport(
             VirtualScheduler scheduler, NodeAddress address, Map<NodeAddress, SimulatedTransport> network) {
@@ -42,12 +41,6 @@ public final class SimulatedTransport implements Transport {
         return new SimulatedTransport(scheduler, new NodeAddress("node", network.size() + 1), network);
     }
 
-    /** Limits the node to a protocol version. Call it before the node is created. */
-    public SimulatedTransport limitedTo(int version) {
-        newestVersion = version;
-        return this;
-    }
-
     /** Isolates the node from all others, or reconnects it. */
     public void cut(boolean on) {
         cut = on;
@@ -56,16 +49,6 @@ public final class SimulatedTransport implements Transport {
     @Override
     public NodeAddress address() {
         return address;
-    }
-
-    @Override
-    public int newestVersion() {
-        return newestVersion;
-    }
-
-    @Override
-    public int versionWith(Peer peer) {
-        return cut ? 0 : Math.min(newestVersion, network.get(peer.address()).newestVersion);
     }
 
     @Override

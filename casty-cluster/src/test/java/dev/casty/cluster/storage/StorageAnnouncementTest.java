@@ -2,6 +2,7 @@ package dev.casty.cluster.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class StorageAnnouncementTest {
     void anAnnouncementSurvivesARoundTrip() {
         for (var charter :
                 List.of(VoterConfig.NONE, VoterConfig.of(List.of(1L, 2L)).with(3))) {
-            var announcement = new StorageAnnouncement(7, true, true, true, true, true, true, true, charter);
+            var announcement = new StorageAnnouncement(7, true, true, true, true, charter);
             var bytes = Unpooled.buffer();
             announcement.write(bytes);
             assertThat(StorageAnnouncement.read(bytes)).isEqualTo(announcement);
@@ -20,9 +21,11 @@ class StorageAnnouncementTest {
     }
 
     @Test
-    void anEarlierVersionAnnouncesOnlyItsStorageId() {
-        assertThat(StorageAnnouncement.read(Unpooled.buffer().writeLong(7)))
-                .isEqualTo(
-                        new StorageAnnouncement(7, false, false, false, false, false, false, false, VoterConfig.NONE));
+    void anAnnouncementHasTheFlagsThatThePreviousReleaseNeeds() {
+        var bytes = Unpooled.buffer();
+
+        new StorageAnnouncement(7, false, false, false, false, VoterConfig.NONE).write(bytes);
+
+        assertThat(ByteBufUtil.hexDump(bytes)).isEqualTo("0000000000000007" + "13");
     }
 }

@@ -651,7 +651,6 @@ public final class DurableActor
     @Override
     public void beforeTombstone() {
         cell.cold().leavesTombstone = true;
-        cell.environment().host().leavesTombstone(cell);
     }
 
     @Override

@@ -27,8 +27,6 @@ import dev.casty.runtime.actor.host.RemoteCaller;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.actor.origin.OriginMark;
-import dev.casty.runtime.actor.origin.RepeatableTurn;
-import dev.casty.runtime.actor.send.ReadOnlyRule;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
@@ -292,16 +290,6 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public CompletableFuture<byte[]> answerTransaction(byte[] request) {
         return environment.holds().answer(request);
-    }
-
-    @Override
-    public void warn(Class<?> source, String text) {
-        environment.eventBus().warn(source, text);
-    }
-
-    @Override
-    public void reportOlderNode(RepeatableTurn turn, String node) {
-        ReadOnlyRule.reportOlderNode(environment.eventBus(), turn, node);
     }
 
     @Override

@@ -71,8 +71,8 @@ public final class SimulatedNetwork {
     }
 
     /** Creates the endpoint of a new process, replacing any earlier endpoint of the same node. */
-    public Port open(int number, int newestVersion) {
-        var port = new Port(addressOf(number), newestVersion);
+    public Port open(int number) {
+        var port = new Port(addressOf(number));
         ports.put(port.address, port);
         return port;
     }
@@ -128,7 +128,6 @@ public final class SimulatedNetwork {
     /** The network endpoint of one process. */
     public final class Port implements Transport {
         private final NodeAddress address;
-        private final int newestVersion;
         private final SimulatedLoop loop = new SimulatedLoop(scheduler);
         private final ClusterIdentity origin = new ClusterIdentity();
         private final Map<NodeAddress, Peer> knownPeers = new HashMap<>();
@@ -136,28 +135,13 @@ public final class SimulatedNetwork {
         private @Nullable Receiver receiver;
         private boolean closed;
 
-        Port(NodeAddress address, int newestVersion) {
+        Port(NodeAddress address) {
             this.address = address;
-            this.newestVersion = newestVersion;
         }
 
         @Override
         public NodeAddress address() {
             return address;
-        }
-
-        @Override
-        public int newestVersion() {
-            return newestVersion;
-        }
-
-        /** A frame from the peer stands for a completed handshake, so a peer behind a relay has no version. */
-        @Override
-        public int versionWith(Peer peer) {
-            var other = ports.get(peer.address());
-            return other != null && peer.equals(other.self) && peer.equals(knownPeers.get(peer.address()))
-                    ? Math.min(newestVersion, other.newestVersion)
-                    : 0;
         }
 
         @Override

@@ -28,7 +28,7 @@ class ProgramCompatibilityTest {
         theirs.add(actor.getName(), signature);
         theirs.add("shop.Unknown", "int any");
         var told = Unpooled.buffer();
-        theirs.write(told, List.of());
+        theirs.write(told);
         match.onAnnouncement(OTHER, ConstructorsInUse.read(told));
         return match.incompatibility();
     }
@@ -69,16 +69,9 @@ class ProgramCompatibilityTest {
     }
 
     @Test
-    void anOlderNodeThatSendsNoSignaturesIsCompatible() {
-        match.onAnnouncement(OTHER, ConstructorsInUse.read(Unpooled.EMPTY_BUFFER));
-        assertThat(match.incompatibility()).isEmpty();
-        assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
-    }
-
-    @Test
     void aKeyedClassIsMissingOnlyOnAPeerThatListsItsClassesWithoutIt() {
         var told = Unpooled.buffer();
-        match.write(told, List.of());
+        match.write(told);
         match.onAnnouncement(OTHER, ConstructorsInUse.read(told));
         assertThat(match.missingOn(OTHER)).isEmpty();
 
@@ -95,7 +88,7 @@ class ProgramCompatibilityTest {
     @Test
     void aNodeAssumesUnknownStepsUntilItHasJoined() {
         var announcement = Unpooled.buffer();
-        match.write(announcement, List.of());
+        match.write(announcement);
         match.onAnnouncement(OTHER, ConstructorsInUse.read(announcement));
 
         match.setJoining(true);

@@ -10,14 +10,11 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
 import dev.casty.telemetry.StuckEffect;
 import dev.casty.telemetry.SystemListener;
-import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.strict.Account.Change;
 import dev.casty.tests.strict.Account.GetBalance;
 import dev.casty.tests.strict.Employer.Way;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -313,24 +310,6 @@ class RepeatableTurnTest {
             endOutage(on);
 
             assertPaid(on, 102, 100);
-        });
-    }
-
-    @Test
-    void aReadOnAnOlderNodeIsReported() {
-        ClusterSimulation.run(1, 3, sim -> {
-            SimulationInternals.limitProtocol(sim, 2, 1);
-            sim.kill(2);
-            sim.restart(2);
-            var on = Deployment.of(sim);
-            on.script().wage = ctx -> IntStream.range(0, 20)
-                    .forEach(each -> AccountRef.of(ctx, "a" + each).ask(new GetBalance()));
-
-            IntStream.range(0, 5)
-                    .forEach(each -> EmployerRef.of(on.system(), "e" + each).ask(new Employer.Approve(Way.REMINDER)));
-            on.advance(ofSeconds(20));
-
-            assertThat(on.hazards()).contains("whose version of Casty can't reject a change");
         });
     }
 }

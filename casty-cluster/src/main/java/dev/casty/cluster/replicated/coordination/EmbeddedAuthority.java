@@ -12,7 +12,6 @@ import dev.casty.cluster.replicated.paxos.PaxosCodec;
 import dev.casty.cluster.replicated.paxos.PaxosMessage;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Names;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.ReadResult;
-import dev.casty.cluster.replicated.paxos.PaxosMessage.ReadValue;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Request;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Response;
 import dev.casty.cluster.replicated.paxos.Proposer;
@@ -214,7 +213,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     public StorageAnnouncement announcement(boolean isNew, boolean isStale) {
-        return new StorageAnnouncement(storageId, true, true, hasJournal, true, false, isNew, isStale, voters());
+        return new StorageAnnouncement(storageId, hasJournal, false, isNew, isStale, voters());
     }
 
     /** Returns the component that reconfigures the voters, or null before {@link #startProposer}. */
@@ -232,7 +231,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     /** Also reaches the nodes that don't use the founders, because they too must know their cluster. */
     void broadcastVoters() {
         learn(voters());
-        storages.peersSupportingReconfiguration().forEach(each -> sendVoters(each, voters()));
+        storages.announcedPeers().forEach(each -> sendVoters(each, voters()));
     }
 
     /**
@@ -240,7 +239,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
      * founders have all left has no other way to find their successors.
      */
     void compareVoters() {
-        var peers = storages.peersSupportingReconfiguration();
+        var peers = storages.announcedPeers();
         if (!peers.isEmpty() && !voters().voters().isEmpty()) {
             sendVoters(peers.get(Math.floorMod(comparisons++, peers.size())), voters());
         }
@@ -299,12 +298,9 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
             return;
         }
         var peer = storages.livePeer(founder);
-        if (request instanceof ReadValue recall && peer != null && !storages.supportsReconfiguration(peer)) {
-            // The peer's Casty version does not support this request.
-            onResponse(founder, ReadResult.empty(recall));
-        } else if (peer != null && voters.number() <= 0) {
+        if (peer != null && voters.number() <= 0) {
             send(peer, request);
-        } else if (peer != null && storages.supportsReconfiguration(peer)) {
+        } else if (peer != null) {
             send(peer.address(), RECONFIGURED_FRAME, out -> {
                 voters.write(out);
                 PaxosCodec.write(out, request);
@@ -342,7 +338,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     private void sendVoters(Peer peer, VoterConfig known) {
-        if (storages.supportsReconfiguration(peer)) {
+        if (storages.hasAnnounced(peer)) {
             send(peer.address(), VOTERS_FRAME, known::write);
         }
     }

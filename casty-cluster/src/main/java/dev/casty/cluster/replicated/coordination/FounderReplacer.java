@@ -103,7 +103,7 @@ public final class FounderReplacer {
                 || reconfiguration.isBusy()
                 || leaving
                 || !isFirst(voters)
-                || !storages.allSupportReconfiguration()) {
+                || !storages.allAnnounced()) {
             return;
         }
         if (!reconfiguration.isSettled() || !repair(voters).equals(voters)) {
@@ -159,7 +159,7 @@ public final class FounderReplacer {
     }
 
     /**
-     * Starts to move a seat out of a dominant zone, if all founders are up and no older node could undo that. As in
+     * Starts to move a seat out of a dominant zone, if all founders are up and all zones are known. As in
      * {@link #next}, the successor is added first if there is room for it.
      */
     private VoterConfig spread(VoterConfig voters, long candidate) {
@@ -196,7 +196,7 @@ public final class FounderReplacer {
         var candidate = candidate(voters);
         return candidate != null
                 && candidate == self
-                && storages.allSupportReconfiguration()
+                && storages.allAnnounced()
                 && (voters.voters().size() < voters.targetSize()
                         || absences.nextToReplace(loop.nanoTime()).isPresent());
     }
@@ -214,7 +214,7 @@ public final class FounderReplacer {
         var before = authority.voters();
         UnaryOperator<VoterConfig> change = current -> {
             var next = plan.apply(current);
-            return hasMajority(next) && storages.allSupportReconfiguration() ? next : current;
+            return hasMajority(next) && storages.allAnnounced() ? next : current;
         };
         reconfiguration.reconfigure(roster::tryRefresh, change, succeeded -> {
             if (succeeded && !authority.voters().equals(before)) {
@@ -239,7 +239,7 @@ public final class FounderReplacer {
         var voters = authority.voters();
         var nodes = new HashSet<>(storages.remainingIds(roster::contains));
         nodes.removeIf(each -> !storages.hasJournal(each));
-        return new RemainingFounders(self, voters, names(voters), nodes, storages.allSupportReconfiguration());
+        return new RemainingFounders(self, voters, names(voters), nodes, storages.allAnnounced());
     }
 
     boolean isLive(long storageId) {
@@ -365,7 +365,7 @@ public final class FounderReplacer {
         } else if ((candidate == null && !hasSurplus)
                 || !hasMajority(next)
                 || failures == MAX_FAILURES
-                || !storages.allSupportReconfiguration()) {
+                || !storages.allAnnounced()) {
             done.accept(false);
         } else if (reconfiguration.isBusy()) {
             loop.schedule(intervalNanos / CHECKS_PER_TIMEOUT, () -> replace(shouldRemove, failures, done));

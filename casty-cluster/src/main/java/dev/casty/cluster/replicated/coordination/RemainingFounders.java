@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param names the names of the current founders
  * @param nodes the other nodes that remain in the cluster and have a journal, even if they are stalled
- * @param canReconfigure whether all nodes support changing the founders
+ * @param canReconfigure whether the founders can be changed, which requires the storage announcements of all members
  */
 public record RemainingFounders(
         long self, VoterConfig voters, List<String> names, Set<Long> nodes, boolean canReconfigure) {

@@ -65,7 +65,7 @@ final class SeatTransfer {
     }
 
     private boolean canReconfigure() {
-        return replacer.hasMajority() && storages.allSupportReconfiguration();
+        return replacer.hasMajority() && storages.allAnnounced();
     }
 
     /** Returns false if no step is left. The other founders may not know of a configuration until it is settled. */

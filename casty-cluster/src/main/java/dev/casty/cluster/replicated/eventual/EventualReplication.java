@@ -78,7 +78,7 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
         this.store = store;
         this.actors = actors;
         this.activator = activator;
-        messages = new VersionMessages(context.links(), context.limits(), this);
+        messages = new VersionMessages(context.links(), this);
         distributor = new VersionDistributor(context.self(), self, storages, roles, messages, this::rebalance);
         collector = new VersionCollector(loop);
         merger = new VersionMerger(store, actors, distributor, loop, context.local(), this::activate);
@@ -264,9 +264,6 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
 
     @Override
     public void fullState(Sender from, String key, VersionedState theirs, @Nullable VersionedState base) {
-        if (!isMain) {
-            return; // from a release without roles, which must not count on a copy here
-        }
         var replica = store.getOrCreate(key);
         replica.peerVersions.put(from.storageId(), theirs.version());
         switch (replica.current.version().relationTo(theirs.version())) {
@@ -283,9 +280,6 @@ public final class EventualReplication implements HostingStrategy, StateReplicat
 
     @Override
     public void change(Sender from, String key, VectorVersion before, VectorVersion after, Entry entry) {
-        if (!isMain) {
-            return;
-        }
         var replica = store.getOrCreate(key);
         if (replica.current.version().equals(before) && replica.base == null) {
             replica.peerVersions.put(from.storageId(), after);

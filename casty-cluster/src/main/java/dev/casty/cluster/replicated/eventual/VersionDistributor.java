@@ -128,7 +128,7 @@ final class VersionDistributor {
             if (!isOther(other) || postpone(each)) {
                 continue;
             }
-            if (before.equals(replica.sent.getOrDefault(other, VectorVersion.NONE)) && messages.accepts(each, entry)) {
+            if (before.equals(replica.sent.getOrDefault(other, VectorVersion.NONE))) {
                 messages.change(each, key, before, replica.current.version(), entry);
                 replica.sent.put(other, replica.current.version());
             } else {

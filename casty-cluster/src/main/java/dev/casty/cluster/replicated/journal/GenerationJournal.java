@@ -36,7 +36,7 @@ public final class GenerationJournal extends ForwardingJournal implements StoreG
         generation = StorageId.numberIn(stored);
     }
 
-    /** Returns the stored generation, or 0 if none was ever written, as by earlier versions. */
+    /** Returns the stored generation, or 0 if none was ever written. */
     long generation() {
         return generation;
     }

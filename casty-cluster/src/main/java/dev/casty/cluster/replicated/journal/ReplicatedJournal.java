@@ -29,7 +29,6 @@ public final class ReplicatedJournal implements StateJournal {
     private final Function<ShardedName, StateReplication> strategies;
     private final ResidentActors actors;
     private final Loop loop;
-    private final EntryLimit limit;
     private final boolean wakesActors;
     private final BooleanSupplier closing;
     private final DeferredCreations creations;
@@ -47,13 +46,11 @@ public final class ReplicatedJournal implements StateJournal {
             Function<ShardedName, StateReplication> strategies,
             ResidentActors actors,
             Loop loop,
-            EntryLimit limit,
             boolean wakesActors,
             BooleanSupplier closing) {
         this.strategies = strategies;
         this.actors = actors;
         this.loop = loop;
-        this.limit = limit;
         this.wakesActors = wakesActors;
         this.closing = closing;
         creations = new DeferredCreations(this::appendCreation, actors::retire);
@@ -109,15 +106,8 @@ public final class ReplicatedJournal implements StateJournal {
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        if (kind == Entry.Kind.DELETION) {
-            actors.onDeletion(key);
-        }
         if (closing.getAsBoolean()) {
             receipt.failed(StateUnavailableException.of(key, "its node is closing, and nothing was written"));
-            return;
-        }
-        if (payload.length > limit.maxBytes()) {
-            receipt.failed(limit.exceededBy(key, payload.length));
             return;
         }
         var name = ShardedName.parse(key);
@@ -178,7 +168,7 @@ public final class ReplicatedJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(limit.maxBytes(), actors.specOf(key));
+        return ShardedEntry.maxPayloadBytes(Integer.MAX_VALUE, actors.specOf(key));
     }
 
     @Override

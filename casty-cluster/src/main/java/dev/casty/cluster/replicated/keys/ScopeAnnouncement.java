@@ -23,7 +23,7 @@ record ScopeAnnouncement(ShardedName scope, @Nullable Map<ShardedName, Long> sta
                         .collect(Collectors.joining(",", scope.key() + ";", ""));
     }
 
-    /** Parses untrusted input. The result is empty if this version doesn't know its format. */
+    /** Parses untrusted input. The result is empty if it is malformed. */
     static Optional<ScopeAnnouncement> parse(String text) {
         var parts = text.split(";", -1);
         try {

@@ -162,15 +162,12 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     /** Dispatches a replication request to the backup, or a response to the shard's primary. */
     public void received(long from, ReplicationMessage message) {
         switch (message) {
-            // The owner has underestimated the states, or is of a version that requests all at once. It will retry.
+            // The owner has underestimated the states, and will retry.
             case ReplicationMessage.Fetch fetch
             when transport.isCongested(from, store.bytes(fetch.shard(), fetch.key()), store.bytesBeingRead()) -> {}
             case ReplicationMessage.Request request -> {
                 if (shards.hasStarted() && drain.admits(request.shard(), request.epoch())) {
-                    backup.received(
-                            request,
-                            response -> transport.send(from, response),
-                            (key, entries) -> transport.canSend(from, key, entries));
+                    backup.received(request, response -> transport.send(from, response));
                 }
             }
             case ReplicationMessage.Response response -> {

@@ -55,7 +55,7 @@ final class ZoneMajorityMonitor {
     private String advice() {
         return roster.placement().isBalanced()
                 ? "If this lasts, make sure that three zones have a running node with a journal"
-                : "Replicas are spread over the zones once no node runs an older version of Casty";
+                : "Replicas are spread over the zones once the nodes that are down have returned or been replaced";
     }
 
     /** Thread-safe. */

@@ -69,7 +69,7 @@ public final class PaxosCodec {
             }
             case ReadResult result -> {
                 writeRegister(out, result.register());
-                writeBallot(out, result.accepted()); // Older versions ignore this trailing field.
+                writeBallot(out, result.accepted());
             }
             case ReadValue any -> {}
             case ListNames any -> {}
@@ -91,8 +91,7 @@ public final class PaxosCodec {
             case LIST_NAMES -> new ListNames(name, ballot);
             case NAMES -> readNames(name, ballot, in);
             case READ_VALUE -> new ReadValue(name, ballot);
-            case READ_RESULT ->
-                new ReadResult(name, ballot, readRegister(in), in.isReadable() ? readBallot(in) : Ballot.UNKNOWN);
+            case READ_RESULT -> new ReadResult(name, ballot, readRegister(in), readBallot(in));
             default -> throw new MalformedException("unknown Paxos message kind " + kind);
         };
     }

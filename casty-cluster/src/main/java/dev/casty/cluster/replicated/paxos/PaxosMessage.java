@@ -49,15 +49,9 @@ public sealed interface PaxosMessage {
     /**
      * The acceptor's accepted value.
      *
-     * @param accepted the ballot in which it was accepted; {@link Ballot#UNKNOWN} if the acceptor can't vouch for it or
-     *     runs a version that doesn't report it
+     * @param accepted the ballot in which it was accepted; {@link Ballot#UNKNOWN} if the acceptor can't vouch for it
      */
-    record ReadResult(String name, Ballot ballot, Register register, Ballot accepted) implements Response {
-        /** Returns a stand-in response for a voter whose version doesn't support the request. */
-        public static ReadResult empty(ReadValue request) {
-            return new ReadResult(request.name(), request.ballot(), Register.EMPTY, Ballot.UNKNOWN);
-        }
-    }
+    record ReadResult(String name, Ballot ballot, Register register, Ballot accepted) implements Response {}
 
     /** A page of the register names that sort after {@code name}. */
     record Names(String name, Ballot ballot, List<String> names, boolean last) implements Response {}

@@ -16,12 +16,10 @@ import dev.casty.cluster.replicated.quorum.ReplicationMessage.Write;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.MalformedException;
-import dev.casty.journal.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -60,10 +58,8 @@ public final class BackupReplica {
      * Handles a request.
      *
      * @param reply gets the responses, possibly after this method has returned
-     * @param canSend whether the primary's node accepts the entries of a key
      */
-    public void received(
-            Request request, Consumer<ReplicationMessage> reply, BiPredicate<String, List<Entry>> canSend) {
+    public void received(Request request, Consumer<ReplicationMessage> reply) {
         long newest = store.epoch(request.shard());
         if (request.epoch() < newest) {
             reply.accept(new StaleEpoch(request.shard(), request.epoch(), newest));
@@ -71,12 +67,7 @@ public final class BackupReplica {
         }
         switch (request) {
             case StartRound start -> startRound(start, reply);
-            case Fetch fetch ->
-                store.read(fetch.key(), state -> {
-                    if (canSend.test(fetch.key(), state.entries())) {
-                        sendState(fetch, state, reply);
-                    }
-                });
+            case Fetch fetch -> store.read(fetch.key(), state -> sendState(fetch, state, reply));
             case Write write -> apply(write, reply);
         }
     }

@@ -102,7 +102,7 @@ public final class ReplicaStore {
         var keyState = new KeyState();
         keyState.set(stored);
         if (keyState.head.equals(ReplicaHead.NONE)) {
-            // Earlier versions leave such empty records behind.
+            // A stored record may be empty, and then counts as deleted.
             journal.append(
                     STATE_PREFIX + key, stored.sequence() + 1, Entry.Kind.DELETION, new byte[0], onLoop(durable -> {}));
             return;

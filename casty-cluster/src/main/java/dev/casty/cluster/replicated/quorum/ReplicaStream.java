@@ -51,9 +51,6 @@ final class ReplicaStream {
     private boolean pumping;
     private boolean synced;
 
-    /** Whether the backup's version can't take one of the states, so that this round will never be in sync. */
-    private boolean isBlocked;
-
     private long index;
     private long acknowledgedIndex;
     /** All writes up to this position are durable on the backup; -1 until the initial sync is. */
@@ -93,7 +90,6 @@ final class ReplicaStream {
     /** Abandons the current round, and returns its share of the windows. */
     void endRound() {
         round++;
-        isBlocked = false;
         heads.clear();
         headsComplete = false;
         differing = null;
@@ -169,11 +165,7 @@ final class ReplicaStream {
             return; // A read has completed synchronously, and the loop below continues.
         }
         pumping = true;
-        while (!isBlocked
-                && reading == null
-                && differing == todo
-                && !todo.isEmpty()
-                && traffic.transfers.admits(replica, resume)) {
+        while (reading == null && differing == todo && !todo.isEmpty() && traffic.transfers.admits(replica, resume)) {
             transfer(todo.removeFirst());
         }
         pumping = false;
@@ -210,9 +202,6 @@ final class ReplicaStream {
     private void onRead(String key, ReplicaState state) {
         reading = null;
         if (state.head().equals(ReplicaHead.NONE) || primary.storedHead(key).equals(ReplicaHead.NONE)) {
-            requeue(key);
-        } else if (!traffic.large.canSend(replica, key, state.entries())) {
-            isBlocked = true;
             requeue(key);
         } else {
             install(key, state);

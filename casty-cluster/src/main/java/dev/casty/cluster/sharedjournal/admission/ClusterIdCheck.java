@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a node out of a shared journal that records another cluster id. Otherwise a second cluster would take over the
  * actors of the first while the first is stopped.
  *
- * <p>Earlier versions record no id, so a node records its own only after it has joined: a node that the running cluster
- * rejects must not lock that cluster out. Runs on the loop unless noted otherwise.
+ * <p>A node records its id only after it has joined, because a node that the running cluster rejects must not lock
+ * that cluster out. Runs on the loop unless noted otherwise.
  */
 public final class ClusterIdCheck {
     static final String REGISTER = "cluster-id";

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the address book of a shared journal, and introduces this node to the others once they have passed the
- * {@link PeerGate}. No membership frame is sent before that, because a node of an earlier version accepts any sender as
- * a member. Runs on the loop unless noted otherwise.
+ * {@link PeerGate}. No membership frame is sent before that. Runs on the loop unless noted otherwise.
  */
 public final class Discovery {
     private static final int PERIODS_BETWEEN_POLLS = 5;
@@ -133,7 +132,7 @@ public final class Discovery {
         }
     }
 
-    /** A process that writes a marker uses its uid as its storage ID. */
+    /** With a shared journal, a process uses its uid as its storage ID. */
     private static Peer peerOf(Listing listing) {
         return new Peer(listing.address(), listing.store());
     }
@@ -154,9 +153,6 @@ public final class Discovery {
                 }
             } else if (marker.isPresent()) {
                 gate.challenge(peer);
-            } else if (lease == Status.RENEWED) {
-                gate.vouchFor(peer.address());
-                membership.introduceTo(peer.address());
             }
         });
     }

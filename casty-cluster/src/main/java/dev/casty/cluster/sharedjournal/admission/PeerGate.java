@@ -1,6 +1,5 @@
 package dev.casty.cluster.sharedjournal.admission;
 
-import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.sharedjournal.admission.ProofMessage.Kind;
 import dev.casty.cluster.transport.Lane;
@@ -8,9 +7,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.SequencedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +19,6 @@ import org.slf4j.LoggerFactory;
  * Instead, each of the two nodes must find the {@linkplain ProcessMarkers marker} of the other. A node on a copy finds
  * the markers of the original's nodes, but they never find its marker, so one side's result is not enough: the node
  * that finds a marker sends a challenge, and the peer confirms or denies it.
- *
- * <p>Earlier versions write no marker and can't be challenged. {@link Discovery} vouches for their addresses when it
- * sees them renew their leases.
  *
  * <p>Members, former members and the nodes that they gossip about need no further proof, so a database outage doesn't
  * affect the membership. Runs on the loop.
@@ -44,7 +38,6 @@ final class PeerGate {
     private final Applicants applicants = new Applicants();
     private final SequencedSet<Peer> admitted = new LinkedHashSet<>();
     private final SequencedSet<Peer> reported = new LinkedHashSet<>();
-    private final Map<NodeAddress, Long> vouchedAt = new HashMap<>();
 
     /**
      * Creates the gate of one node.
@@ -89,7 +82,7 @@ final class PeerGate {
     }
 
     private void examine(Peer applicant) {
-        if (isAdmitted(applicant) || vouchedAt.containsKey(applicant.address())) {
+        if (isAdmitted(applicant)) {
             admit(applicant);
             return;
         }
@@ -105,12 +98,6 @@ final class PeerGate {
         if (markers.isWritten()) {
             send(peer, Kind.CHALLENGE);
         }
-    }
-
-    /** Admits the process at an address, for as long as a proof may take. */
-    void vouchFor(NodeAddress address) {
-        vouchedAt.put(address, loop.nanoTime());
-        applicants.all().stream().filter(each -> each.address().equals(address)).forEach(this::admit);
     }
 
     private void received(Peer from, ProofMessage message) {
@@ -177,7 +164,6 @@ final class PeerGate {
     /** Retries unfinished proofs, whose frames or reads may have been lost, and abandons those that timed out. */
     void retry() {
         long oldest = loop.nanoTime() - timeoutNanos;
-        vouchedAt.values().removeIf(each -> each - oldest < 0);
         applicants
                 .waitingSinceBefore(oldest)
                 .forEach(each -> reject(each, "this node has not seen it write to the shared journal"));

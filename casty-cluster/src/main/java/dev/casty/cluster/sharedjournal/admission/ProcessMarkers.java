@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * classes, which tell one application from another. Runs on the loop.
  */
 public final class ProcessMarkers {
-    /** The whole marker of a release that lists no classes. */
+    /** Starts every marker, before the names of the classes. */
     private static final String PREFIX = "\1";
 
     private final Supplier<List<String>> classes;

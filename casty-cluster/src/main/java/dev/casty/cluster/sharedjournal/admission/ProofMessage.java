@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * A control frame of the proof that two nodes share a journal. Earlier versions reject it as malformed.
+ * A control frame of the proof that two nodes share a journal.
  *
  * @param recipient the uid of the process that the message is meant for; another process at its address ignores it
  */
@@ -29,7 +29,7 @@ record ProofMessage(Kind kind, long recipient) {
         return index >= 0 && index < KINDS.size();
     }
 
-    /** Reads a frame for which {@link #isIn} is true. Skips anything that a later version appends. */
+    /** Reads a frame for which {@link #isIn} is true.  */
     static ProofMessage read(ByteBuf frame) {
         return new ProofMessage(KINDS.get(Primitives.readByte(frame) - FIRST_CODE), Primitives.readLong(frame));
     }

@@ -62,6 +62,13 @@ public final class HandshakeFields {
         return new Peer(readAddress(in), readLong(in));
     }
 
+    static int readByte(ByteBuf in) {
+        if (!in.isReadable()) {
+            throw new MalformedHandshakeException("expected a byte");
+        }
+        return in.readUnsignedByte();
+    }
+
     static int readUnsignedShort(ByteBuf in) {
         if (in.readableBytes() < Short.BYTES) {
             throw new MalformedHandshakeException("expected a 2-byte number");
@@ -74,10 +81,5 @@ public final class HandshakeFields {
             throw new MalformedHandshakeException("expected an 8-byte number");
         }
         return in.readLong();
-    }
-
-    /** Returns 0 if the field is absent, as it is in earlier versions. */
-    static long readBootstrapId(ByteBuf in) {
-        return in.isReadable() ? readLong(in) : 0;
     }
 }

@@ -16,7 +16,7 @@ import io.netty.buffer.ByteBuf;
  * @param self the sender
  * @param stamp the sender's handshake sequence number, which orders duplicate connections
  * @param target the address that was dialed
- * @param bootstrapId the cluster's bootstrap id; 0 if unknown, as in earlier versions
+ * @param bootstrapId the cluster's bootstrap id; 0 if unknown
  * @param journal where the sender stores its durable actors
  */
 public record Hello(
@@ -45,7 +45,7 @@ public record Hello(
                 HandshakeFields.readPeer(in),
                 HandshakeFields.readLong(in),
                 HandshakeFields.readAddress(in),
-                HandshakeFields.readBootstrapId(in),
-                JournalKind.read(in));
+                HandshakeFields.readLong(in),
+                JournalKind.of(HandshakeFields.readByte(in)));
     }
 }

@@ -53,7 +53,7 @@ public sealed interface HelloReply {
                         HandshakeFields.read(in),
                         HandshakeFields.readPeer(in),
                         HandshakeFields.readLong(in),
-                        HandshakeFields.readBootstrapId(in))
+                        HandshakeFields.readLong(in))
                 : new Refused(
                         RefusalReason.of(code), HandshakeFields.readPrintable(in), HandshakeFields.readAddress(in));
     }

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 
 /** An inclusive range of protocol versions. */
 public record VersionRange(int first, int last) {
-    public static final VersionRange SUPPORTED = new VersionRange(1, Transport.VERSION);
+    public static final VersionRange SUPPORTED = new VersionRange(Transport.PREVIOUS_VERSION, Transport.VERSION);
 
     /** Returns the highest version in both ranges, or 0 if they don't overlap. */
     public int common(VersionRange other) {

@@ -72,8 +72,8 @@ final class AcceptHandshake extends HandshakeHandler {
 
     private void offer(ChannelHandlerContext context, Hello hello, int version) {
         long stamp = transport.nextStamp();
-        var connection = new Connection(
-                context.channel(), hello.self(), version, false, stamp, hello.stamp(), System.nanoTime());
+        var connection =
+                new Connection(context.channel(), hello.self(), false, stamp, hello.stamp(), System.nanoTime());
         var endpoint = transport.endpoints.to(hello.self().address());
         if (!endpoint.prefers(connection)) {
             refuse(context, RefusalReason.DUPLICATE, "");

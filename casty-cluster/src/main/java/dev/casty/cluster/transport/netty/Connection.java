@@ -7,14 +7,12 @@ import java.util.Comparator;
 /**
  * An established connection to a peer, with the data needed to choose between duplicate connections.
  *
- * @param version the negotiated protocol version
  * @param outbound whether this node initiated it
  * @param localStamp the sequence number of this node's handshake message
  * @param remoteStamp the sequence number of the peer's handshake message
  * @param sinceNanos when it was established
  */
-record Connection(
-        Channel channel, Peer peer, int version, boolean outbound, long localStamp, long remoteStamp, long sinceNanos) {
+record Connection(Channel channel, Peer peer, boolean outbound, long localStamp, long remoteStamp, long sinceNanos) {
     private static final Comparator<Peer> ORDER = Comparator.<Peer, String>comparing(
                     each -> each.address().toString())
             .thenComparingLong(Peer::uid);

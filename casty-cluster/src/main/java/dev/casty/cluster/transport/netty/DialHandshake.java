@@ -81,8 +81,8 @@ final class DialHandshake extends HandshakeHandler {
             fail(context, RefusalReason.NOT_THIS_NODE, "");
         } else {
             dial.succeeded();
-            var connection = new Connection(
-                    context.channel(), reply.self(), reply.version(), true, stamp, reply.stamp(), System.nanoTime());
+            var connection =
+                    new Connection(context.channel(), reply.self(), true, stamp, reply.stamp(), System.nanoTime());
             FrameHandler.install(context, transport, endpoint, connection);
         }
     }

@@ -103,11 +103,6 @@ final class Endpoint implements Runnable {
         return connection != null;
     }
 
-    /** Returns the protocol version of the current connection, or 0 if it doesn't belong to this peer. */
-    int versionWith(Peer peer) {
-        return connection != null && connection.peer().equals(peer) ? connection.version() : 0;
-    }
-
     /** Returns whether the connection would be adopted. */
     boolean prefers(Connection offered) {
         return !closed && (connection == null || offered.replaces(connection, transport.self));

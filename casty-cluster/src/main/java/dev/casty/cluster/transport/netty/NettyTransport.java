@@ -210,11 +210,6 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
-    public int versionWith(Peer peer) {
-        return running().endpoints.to(peer.address()).versionWith(peer);
-    }
-
-    @Override
     public void reject(Peer peer, String reason) {
         if (loop.isCurrent()) {
             running().endpoints.to(peer.address()).reject(peer, reason);

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.replicated.versions.VectorVersion;
 import dev.casty.cluster.replicated.versions.VersionedState;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 class VersionMessagesTest {
     private static final String KEY = "one-3:/cart";
-    private static final MessageLimits LIMITS = new MessageLimits(1000);
     private static final long SECOND = 1_000_000_000;
     private static final VectorVersion FIRST = VectorVersion.NONE.incremented(1, 1);
 
@@ -29,8 +29,8 @@ class VersionMessagesTest {
     private final LinkedNode here = LinkedNode.first(agenda);
     private final LinkedNode there = here.another();
     private final RecordingReceiver receiver = new RecordingReceiver();
-    private final VersionMessages ours = new VersionMessages(here.links(), LIMITS, new RecordingReceiver());
-    private final VersionMessages theirs = new VersionMessages(there.links(), LIMITS, receiver);
+    private final VersionMessages ours = new VersionMessages(here.links(), new RecordingReceiver());
+    private final VersionMessages theirs = new VersionMessages(there.links(), receiver);
     private long storageId = 1;
 
     private static final class RecordingReceiver implements VersionMessages.Receiver {
@@ -68,9 +68,17 @@ class VersionMessagesTest {
     @BeforeEach
     void connect() {
         there.onItem((from, item) -> {
-            assertThat(item.readByte()).isEqualTo((byte) ItemKind.VERSION);
-            theirs.received(new VersionMessages.Sender(from.peer(), storageId), item);
+            if (item.getByte(item.readerIndex()) == ItemKind.FRAGMENT) {
+                from.bulk().onFragment(item.skipBytes(1), this::receive);
+            } else {
+                receive(item);
+            }
         });
+    }
+
+    private void receive(ByteBuf item) {
+        assertThat(item.readByte()).isEqualTo((byte) ItemKind.VERSION);
+        theirs.received(new VersionMessages.Sender(here.self(), storageId), item);
     }
 
     private static VersionedState state(int bytes) {
@@ -90,9 +98,26 @@ class VersionMessagesTest {
     }
 
     @Test
-    void aStateThatIsTooLargeForOneMessageIsSentInChunks() {
-        ours.fullState(there.self(), KEY, state(10_000), null);
+    void aStateThatIsTooLargeForOneMessageIsSentInFragments() {
+        ours.fullState(there.self(), KEY, state(2_000_000), null);
         agenda.runUntil(SECOND);
+
+        assertThat(receiver.states).hasSize(1);
+        assertThat(receiver.states.getFirst().entries().getFirst().payload()).hasSize(2_000_000);
+    }
+
+    @Test
+    void aStateThatThePreviousReleaseSendsInChunksArrives() {
+        var encoded = Unpooled.buffer();
+        VersionStore.writeWithBase(encoded, state(10_000), null);
+
+        while (encoded.isReadable()) {
+            var item = Unpooled.buffer().writeByte(ItemKind.VERSION).writeByte(6);
+            Primitives.writeString(item, KEY);
+            item.writeLong(1).writeBoolean(encoded.readerIndex() == 0);
+            var chunk = encoded.readSlice(Math.min(1000, encoded.readableBytes()));
+            receive(item.writeBoolean(!encoded.isReadable()).writeBytes(chunk));
+        }
 
         assertThat(receiver.states).hasSize(1);
         assertThat(receiver.states.getFirst().entries().getFirst().payload()).hasSize(10_000);

@@ -2,9 +2,7 @@ package dev.casty.cluster.replicated.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.hosting.ResidentActors;
-import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
@@ -33,13 +31,10 @@ class ReplicatedJournalTest {
             name -> strategy,
             new FixedSpec(new EncodedSpec("Cart", new byte[0], true)),
             new SimulatedLoop(new VirtualScheduler()),
-            new EntryLimit(new MessageLimits(100), () -> List.of(new NodeAddress("older", 7100)), warning -> {}),
             true,
             () -> closing);
 
     private record FixedSpec(EncodedSpec spec) implements ResidentActors {
-        @Override
-        public void onDeletion(String key) {}
 
         @Override
         public void retire(String key) {}
@@ -135,16 +130,12 @@ class ReplicatedJournalTest {
     }
 
     @Test
-    void anAppendFailsIfItIsTooLargeOrTheNodeIsClosing() {
+    void anAppendFailsIfTheNodeIsClosing() {
         journal.read(KEY);
-        append(new byte[101]);
         closing = true;
         append(CHANGE);
 
-        assertThat(receipts)
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("replicas take at most 100 at once", "older:7100"),
-                        second -> assertThat(second).contains("its node is closing"));
+        assertThat(receipts).singleElement().asString().contains("its node is closing");
         assertThat(strategy.entries).isEmpty();
     }
 }

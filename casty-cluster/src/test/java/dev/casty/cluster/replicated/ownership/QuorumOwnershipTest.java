@@ -114,8 +114,7 @@ class QuorumOwnershipTest {
         @Override
         public void send(long store, ReplicationMessage message) {
             if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
-                loop.execute(() -> backups.get(store)
-                        .received(order, answer -> protocol.received(store, answer), (key, entries) -> true));
+                loop.execute(() -> backups.get(store).received(order, answer -> protocol.received(store, answer)));
             }
         }
 

@@ -21,10 +21,10 @@ class BackupReplicaTest {
         var replica = new BackupReplica(new ReplicaStore(
                 new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {}));
         var replies = new ArrayList<ReplicationMessage>();
-        replica.received(new StartRound(shard, 2, 1), any -> {}, (key, entries) -> true);
+        replica.received(new StartRound(shard, 2, 1), any -> {});
         scheduler.runUntil(1_000_000_000);
 
-        replica.received(new StartRound(shard, 1, 1), replies::add, (key, entries) -> true);
+        replica.received(new StartRound(shard, 1, 1), replies::add);
 
         assertThat(replies).containsExactly(new StaleEpoch(shard, 1, 2));
     }

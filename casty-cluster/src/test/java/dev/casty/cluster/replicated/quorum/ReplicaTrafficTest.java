@@ -69,9 +69,7 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
             while (!queue.isEmpty()) {
                 var request = queue.remove();
                 replica.received(
-                        request,
-                        response -> primaries.get(request.shard()).received(id, (Response) response),
-                        (key, entries) -> true);
+                        request, response -> primaries.get(request.shard()).received(id, (Response) response));
             }
         }
     }

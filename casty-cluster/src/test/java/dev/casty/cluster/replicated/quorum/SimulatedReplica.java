@@ -188,7 +188,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
         var copy = throughTheWire(message);
         loop.execute(() -> {
             if (copy instanceof Request order) {
-                backup.received(order, answer -> world.send(this, from.number, answer), (key, entries) -> true);
+                backup.received(order, answer -> world.send(this, from.number, answer));
             } else if (primary != null) {
                 primary.received(from.id(), (Response) copy);
             }

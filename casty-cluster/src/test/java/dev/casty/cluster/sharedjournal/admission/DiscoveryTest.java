@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The cases of admission that a simulation of whole nodes can't produce: earlier versions, and unsolicited frames. */
+/** The cases of admission that a simulation of whole nodes can't produce: missing markers, and unsolicited frames. */
 class DiscoveryTest {
     private static final long PERIOD = 1_000_000_000;
     private static final long LEASE = 3 * PERIOD;
@@ -56,7 +56,7 @@ class DiscoveryTest {
         }
     }
 
-    /** A node that renews its lease. One of an earlier version has no discovery, and processes every frame. */
+    /** A node that renews its lease. Without a discovery, it writes no marker and processes every frame. */
     private final class TestNode implements Transport.Receiver, Discovery.Membership {
         private final SimulatedTransport transport = network.another();
         private final Peer self = new Peer(transport.address(), ++lastUid);
@@ -65,11 +65,11 @@ class DiscoveryTest {
         private final List<Peer> heard = new ArrayList<>();
         private final List<NodeAddress> introduced = new ArrayList<>();
 
-        TestNode(Database database, boolean isEarlierVersion, long nanosUntilListed, String... classes) {
+        TestNode(Database database, boolean lacksDiscovery, long nanosUntilListed, String... classes) {
             this.database = database;
             var markers = new ProcessMarkers(
                     self.uid(), () -> List.of(classes), new RegisterClient(database, transport.loop()), () -> 0);
-            discovery = isEarlierVersion ? null : new Discovery(self, transport, markers, this, PERIOD, LEASE);
+            discovery = lacksDiscovery ? null : new Discovery(self, transport, markers, this, PERIOD, LEASE);
             transport.start(self, this);
             if (nanosUntilListed == 0) {
                 renew(0);
@@ -137,18 +137,18 @@ class DiscoveryTest {
         agenda.runUntil(agenda.now() + nanos);
     }
 
-    private TestNode current(Database database) {
+    private TestNode start(Database database) {
         return new TestNode(database, false, 0);
     }
 
-    private TestNode earlier(Database database) {
+    private TestNode withoutMarker(Database database) {
         return new TestNode(database, true, 0);
     }
 
     @Test
-    void nodesOfThisVersionMeetWithoutWaitingForALeaseRenewal() {
-        var first = current(original);
-        var second = current(original);
+    void nodesMeetWithoutWaitingForALeaseRenewal() {
+        var first = start(original);
+        var second = start(original);
 
         assertThat(second.introduced).containsExactly(first.self.address());
     }
@@ -164,57 +164,34 @@ class DiscoveryTest {
     }
 
     @Test
-    void anEarlierVersionIsContactedOnceItRenewsItsLeaseAndIsNeverChallenged() {
-        var old = earlier(original);
-        var node = current(original);
+    void aNodeWithoutAMarkerIsNeitherContactedNorHeard() {
+        var node = start(original);
+        var other = withoutMarker(original);
+
+        other.ping(node);
+        advance(10 * LEASE);
+
         assertThat(node.introduced).isEmpty();
-
-        advance(LEASE / 2);
-
-        assertThat(node.introduced).contains(old.self.address());
-        assertThat(old.heard).isEmpty();
-    }
-
-    @Test
-    void theFramesOfAnEarlierVersionAreReplayedOnceItRenewsItsLease() {
-        var node = current(original);
-        var old = earlier(original);
-
-        old.ping(node);
-        old.ping(node);
-        advance(LEASE);
-
-        assertThat(node.heard).containsExactly(old.self, old.self);
-    }
-
-    @Test
-    void aCopySendsNothingToAnOriginalOfAnEarlierVersion() {
-        var old = earlier(original);
-        var copy = current(original.copy());
-        assertThat(copy.discovery.isStale(old.self.address())).isFalse();
-
-        advance(10 * LEASE);
-
-        assertThat(old.heard).isEmpty();
-        assertThat(copy.introduced).isEmpty();
-        assertThat(copy.discovery.isStale(old.self.address())).isTrue();
-    }
-
-    @Test
-    void anEarlierVersionOnACopyIsIgnored() {
-        var node = current(original);
-        var copy = earlier(original.copy());
-
-        copy.ping(node);
-        advance(10 * LEASE);
-
         assertThat(node.heard).isEmpty();
     }
 
     @Test
+    void aCopyFindsTheOriginalStaleAndNeverJoinsIt() {
+        var node = start(original);
+        var copy = start(original.copy());
+        assertThat(copy.discovery.isStale(node.self.address())).isFalse();
+
+        advance(10 * LEASE);
+
+        assertThat(node.heard).isEmpty();
+        assertThat(copy.introduced).isEmpty();
+        assertThat(copy.discovery.isStale(node.self.address())).isTrue();
+    }
+
+    @Test
     void aCopyIgnoresTheOriginalAlthoughItHasItsMarker() {
-        var node = current(original);
-        var copy = current(original.copy());
+        var node = start(original);
+        var copy = start(original.copy());
         advance(LEASE);
 
         node.ping(copy);

@@ -94,7 +94,7 @@ class ConnectionTest {
             switch (letter.kind()) {
                 case HELLO -> {
                     long stamp = ++stamps;
-                    wire.connection = new Connection(null, other.self, 2, false, stamp, letter.stamp(), 0);
+                    wire.connection = new Connection(null, other.self, false, stamp, letter.stamp(), 0);
                     if (prefers(wire)) {
                         wire.send(Kind.ANSWER, stamp);
                     }
@@ -102,7 +102,7 @@ class ConnectionTest {
                 }
                 case ANSWER -> {
                     dialing = null;
-                    wire.connection = new Connection(null, other.self, 2, true, wire.hello, letter.stamp(), 0);
+                    wire.connection = new Connection(null, other.self, true, wire.hello, letter.stamp(), 0);
                     adopt(wire);
                 }
                 case CLOSE -> {
@@ -183,8 +183,8 @@ class ConnectionTest {
     @Test
     void anotherProcessAtTheSameAddressReplacesTheFormer() {
         var address = new NodeAddress("b", 1);
-        var former = new Connection(null, new Peer(address, 1), 2, true, 9, 9, 0);
-        var later = new Connection(null, new Peer(address, 2), 2, false, 1, 1, 0);
+        var former = new Connection(null, new Peer(address, 1), true, 9, 9, 0);
+        var later = new Connection(null, new Peer(address, 2), false, 1, 1, 0);
 
         assertThat(later.replaces(former, new Peer(new NodeAddress("a", 1), 3))).isTrue();
     }

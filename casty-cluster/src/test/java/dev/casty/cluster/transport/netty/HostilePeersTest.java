@@ -143,6 +143,11 @@ class HostilePeersTest {
     }
 
     @Test
+    void protocol1IsRefusedWithAReason() {
+        expectRefusal(RefusalReason.NO_COMMON_VERSION, new VersionRange(1, 1), "test", node.peer.address());
+    }
+
+    @Test
     void aHelloForAnotherNodeIsRefusedWithAReason() {
         expectRefusal(
                 RefusalReason.NOT_THIS_NODE, VersionRange.SUPPORTED, "test", new NodeAddress("another.example", 7100));

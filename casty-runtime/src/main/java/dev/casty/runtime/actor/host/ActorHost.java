@@ -21,9 +21,6 @@ public interface ActorHost {
     /** Called on an actor's thread when it has added to the {@link HostedSystem#messageWaits}. Must be fast. */
     default void mayWaitForOtherNode() {}
 
-    /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
-    default void leavesTombstone(HostedActor actor) {}
-
     /** Called on any thread when an actor is told to stop. If a handler does that, this precedes its reply, and may block. */
     default void stopping(HostedActor actor) {}
 

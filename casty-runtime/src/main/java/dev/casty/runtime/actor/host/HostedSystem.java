@@ -9,7 +9,6 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.origin.OriginMark;
-import dev.casty.runtime.actor.origin.RepeatableTurn;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.system.HostedLocalSystem;
@@ -212,12 +211,6 @@ public interface HostedSystem extends ActorSystem, EventSource, PoolSystem, Heal
 
     /** Answers a step of a transaction that another node coordinates. */
     CompletableFuture<byte[]> answerTransaction(byte[] request);
-
-    /** Logs a warning, under a rate limit that applies to each source. */
-    void warn(Class<?> source, String text);
-
-    /** Reports that a read-only message goes to a node that can't enforce that. */
-    void reportOlderNode(RepeatableTurn turn, String node);
 
     /** Returns a message from another node, or its wrapper, with its mark. */
     Object marked(Object content, ActorEndpoint receiver, OriginMark mark);

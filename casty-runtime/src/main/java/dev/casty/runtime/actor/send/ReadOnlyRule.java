@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RetryingRequest;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
-import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.event.Hazard;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.host.ActorEndpoint;
@@ -38,7 +37,6 @@ public final class ReadOnlyRule {
             new Hazard("Check that actor, and make the handler's actor durable");
     private static final Hazard RELAYED_REQUEST =
             new Hazard("Make the request in that handler itself, or use ctx.call(...)");
-    private static final Hazard OLDER_NODE = new Hazard("Upgrade that node, or check that the message only reads");
 
     private ReadOnlyRule() {}
 
@@ -274,11 +272,5 @@ public final class ReadOnlyRule {
                     + ", which can neither look it up nor keep a late retry from repeating it";
             system.eventBus().hazards().report(mark.turn().actorClass(), RELAYED_REQUEST, occurrence);
         }
-    }
-
-    public static void reportOlderNode(EventBus events, RepeatableTurn turn, String node) {
-        Supplier<String> occurrence = () -> turn + " may be repeated, and has sent a message to " + node
-                + ", whose version of Casty can't reject a change";
-        events.hazards().report(turn.actorClass(), OLDER_NODE, occurrence);
     }
 }

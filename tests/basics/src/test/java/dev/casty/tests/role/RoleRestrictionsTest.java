@@ -11,9 +11,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.patience.SimulatedClusters;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -82,24 +80,5 @@ class RoleRestrictionsTest {
                                     .map(each -> cluster.node(each).name())
                                     .toList());
                 }));
-    }
-
-    @Test
-    void aNodeWithRolesRefusesToJoinAnOlderOneAndNamesIt() {
-        ClusterSimulation.run(1, 3, cluster -> {
-            cluster.leave(2);
-            SimulationInternals.limitProtocol(cluster, 2, 1);
-            cluster.restart(2);
-            int client = cluster.size();
-
-            assertThatThrownBy(() -> {
-                        cluster.join(Set.of());
-                        cluster.advance(Duration.ofSeconds(10));
-                        cluster.kill(client);
-                        cluster.restart(client);
-                    })
-                    .hasMessageContainingAll(
-                            "as a client", cluster.node(2).address().toString());
-        });
     }
 }

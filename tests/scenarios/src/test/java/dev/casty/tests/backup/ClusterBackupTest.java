@@ -262,20 +262,6 @@ class ClusterBackupTest {
     }
 
     @Test
-    void anOlderMemberIsRefusedByName() {
-        run(site -> {
-            site.cluster.leave(1);
-            SimulationInternals.limitProtocol(site.cluster, 1, 1);
-            site.cluster.restart(1);
-            site.cluster.advance(Duration.ofSeconds(5));
-
-            assertThatThrownBy(() -> site.backUp(0))
-                    .isInstanceOf(UnsupportedOperationException.class)
-                    .hasMessageContainingAll(site.node(1).nodeId(), "Finish the upgrade");
-        });
-    }
-
-    @Test
     void otherKindsOfStorageAreRefusedByName() {
         ClusterSimulation.run(1, 3, cluster -> assertRefused(cluster, "has a memory journal"));
         ClusterSimulation.runWithSharedJournal(1, 3, cluster -> assertRefused(cluster, "only file journals"));

@@ -14,7 +14,6 @@ import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SimulationInternals;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,30 +55,26 @@ class BalanceTest {
         }));
     }
 
-    /** A node that is limited to protocol 1 places shards as the releases do that have no balanced placement. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void switchingBetweenThePlacementsFailsNoRequestAndComesToRest(boolean sharesJournal) {
+    void aRestartFailsNoRequestAndThePlacementComesToRest(boolean sharesJournal) {
         Seeds.forEach(
                 Depth.of(1, 1, 30),
                 seed -> SimulationInternals.run(seed, 5, sharesJournal, ClusterConfig::lan, cluster -> {
                     var purses = new Purses(cluster, 40);
                     purses.addToEach(0);
 
-                    for (int protocol : List.of(1, 2)) {
-                        cluster.leave(4);
-                        SimulationInternals.limitProtocol(cluster, 4, protocol);
-                        cluster.restart(4);
-                        for (int round = 0; round < 10; round++) {
-                            purses.addToEachWithoutFailure(round % 4);
-                            cluster.advance(Duration.ofMillis(300));
-                        }
-                        cluster.advance(SETTLED);
-
-                        var hosts = purses.hosts(0);
-                        assertIdle(cluster);
-                        assertThat(purses.hosts(0)).isEqualTo(hosts);
+                    cluster.leave(4);
+                    cluster.restart(4);
+                    for (int round = 0; round < 10; round++) {
+                        purses.addToEachWithoutFailure(round % 4);
+                        cluster.advance(Duration.ofMillis(300));
                     }
+                    cluster.advance(SETTLED);
+
+                    var hosts = purses.hosts(0);
+                    assertIdle(cluster);
+                    assertThat(purses.hosts(0)).isEqualTo(hosts);
                 }));
     }
 }

@@ -103,29 +103,4 @@ class NodesWithoutJournalsTest {
                     purses.addToEach(0);
                 }));
     }
-
-    @Test
-    void theirReplicasMoveToDisksWhenTheLastOlderNodeIsUpgraded() {
-        Seeds.once(seed -> ClusterSimulation.run(seed, 3, cluster -> {
-            restartWithProtocol(cluster, 1);
-            joinWithoutJournals(cluster, 3);
-            var purses = new Purses(cluster, PURSES);
-            purses.addToEach(0);
-            assertThat(reasons(cluster))
-                    .filteredOn(each -> each.contains("has no journal"))
-                    .hasSize(3);
-
-            restartWithProtocol(cluster, 2);
-
-            eventually(cluster, () -> assertThat(reasons(cluster)).isEmpty());
-            cutPower(cluster);
-            purses.addToEach(5);
-        }));
-    }
-
-    private static void restartWithProtocol(ClusterSimulation cluster, int protocol) {
-        cluster.kill(2);
-        SimulationInternals.limitProtocol(cluster, 2, protocol);
-        cluster.restart(2);
-    }
 }

@@ -111,7 +111,11 @@ class ZonesTest {
                         cluster.restart(node);
                     }
 
-                    cluster.await(Duration.ofMinutes(1), () -> !reasons(cluster).isEmpty());
+                    cluster.await(
+                            Duration.ofMinutes(1),
+                            () -> reasons(cluster).stream()
+                                    .anyMatch(each ->
+                                            each.startsWith("warning: one zone holds a majority of the replicas")));
                     cluster.await(Duration.ofMinutes(2), () -> reasons(cluster).isEmpty());
                     IntStream.range(0, 2).forEach(cluster::kill);
 
@@ -170,29 +174,5 @@ class ZonesTest {
             }
             settle(cluster);
         }));
-    }
-
-    @Test
-    void besideAnOlderNodeAZoneWithAMajorityOfAShardIsReported() {
-        Seeds.once(seed -> run(seed, 9, false, cluster -> {
-            var purses = new Purses(cluster, PURSES);
-            purses.addToEach(0);
-            settle(cluster);
-
-            restartWithProtocol(cluster, 1);
-            cluster.advance(SETTLED);
-            assertThat(reasons(cluster))
-                    .anyMatch(each ->
-                            each.matches("warning: one zone holds a majority of the replicas.*older version.*"));
-
-            restartWithProtocol(cluster, 2);
-            settle(cluster);
-        }));
-    }
-
-    private static void restartWithProtocol(ClusterSimulation cluster, int protocol) {
-        cluster.leave(8);
-        SimulationInternals.limitProtocol(cluster, 8, protocol);
-        cluster.restart(8);
     }
 }

@@ -2,16 +2,13 @@ package dev.casty.tests.replicas;
 
 import static dev.casty.tests.patience.SimulatedClusters.eventuallyAnswered;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.ActorFailedException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,32 +69,5 @@ class LargeEntriesTest {
             assertThat(cluster.now().minus(start)).isGreaterThan(Duration.ofSeconds(10));
             assertThat(archive.ask(new Archive.Digest())).isEqualTo(written);
         });
-    }
-
-    @ParameterizedTest
-    @EnumSource(Consistency.class)
-    void theLimitAppliesUntilTheLastOlderNodeIsUpgraded(Consistency consistency) {
-        ClusterSimulation.run(1, 3, cluster -> {
-            restart(cluster, 1);
-            var archive = archive(cluster, 0, consistency);
-            var before = archive.ask(new Archive.Resize(BYTES / 6));
-
-            assertThatThrownBy(() -> archive.ask(new Archive.Resize(BYTES)))
-                    .isInstanceOf(ActorFailedException.class)
-                    .hasStackTraceContaining("replicas take at most 4194304")
-                    .hasStackTraceContaining(cluster.node(2).nodeId());
-            eventuallyAnswered(
-                    cluster, () -> assertThat(archive.ask(new Archive.Digest())).isEqualTo(before));
-
-            restart(cluster, 2);
-            assertThat(archive.ask(new Archive.Resize(BYTES))).isNotEqualTo(before);
-        });
-    }
-
-    private static void restart(ClusterSimulation cluster, int protocol) {
-        cluster.leave(2);
-        SimulationInternals.limitProtocol(cluster, 2, protocol);
-        cluster.restart(2);
-        cluster.advance(SETTLED);
     }
 }

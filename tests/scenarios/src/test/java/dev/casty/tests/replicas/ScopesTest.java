@@ -13,7 +13,6 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
@@ -121,23 +120,6 @@ class ScopesTest {
 
             assertRejected(cluster.node(0), "jar-local", USUAL);
             assertRejected(cluster.node(cluster.join()), "pot-1", USUAL);
-        });
-    }
-
-    @Test
-    void aScopeThatAnOlderNodeHasUsedIsFoundDuringAndAfterItsMembership() {
-        ClusterSimulation.run(1, 3, cluster -> {
-            settle(cluster);
-            SimulationInternals.limitProtocol(cluster, 3, 1);
-            int older = cluster.join();
-            cluster.advance(Duration.ofSeconds(5));
-            cluster.node(older).actor("jar-local", JarRef.spec()).ask(new Jar.Put(5));
-            assertRejected(cluster.node(0), "jar-local", USUAL);
-
-            jar(cluster.node(older), "pot-1", ClusterScope.replicas(3)).ask(new Jar.Put(5), TIMEOUT);
-            cluster.leave(older);
-            cluster.advance(Duration.ofSeconds(5));
-            assertRejected(cluster.node(0), "pot-1", USUAL);
         });
     }
 

@@ -14,7 +14,6 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -190,23 +189,6 @@ class ImmediateRespawnTest {
                 joined.actor("job-" + i, spec).ask(new Job.End(Ending.DELETION));
                 assertThat(cluster.node(0).actor("job-" + i, spec).ask(new Job.Count()))
                         .isZero();
-            }
-        });
-    }
-
-    @Test
-    void anOlderNodeStillLearnsOfADeletion() {
-        Storage.SHARED_JOURNAL.run(1, 2, cluster -> {
-            var spec = Storage.SHARED_JOURNAL.spec();
-            SimulationInternals.limitProtocol(cluster, 2, 1);
-            var older = cluster.node(cluster.join());
-            cluster.advance(ofSeconds(10));
-
-            for (int i = 0; i < ROUNDS; i++) {
-                var job = older.actor("job-" + i, spec);
-                job.ask(new Job.Work());
-                job.ask(new Job.End(Ending.DELETION));
-                assertThat(older.actor("job-" + i, spec).ask(new Job.Count())).isZero();
             }
         });
     }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.routing.Notebook.Read;
 import dev.casty.tests.routing.Notebook.Stop;
 import dev.casty.tests.routing.Notebook.Write;
@@ -20,8 +19,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 /** Two nodes keep sending numbered messages to random notebooks while other nodes join and leave. */
 class OrderAcrossHandoversTest {
@@ -33,24 +31,14 @@ class OrderAcrossHandoversTest {
             .distinct()
             .toList();
 
-    enum Versions {
-        CURRENT,
-        /** One of the nodes that join has protocol 1, so shards move to it and from it. */
-        MIXED
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void everyMessageArrivesOnceAndInItsSendersOrder(Versions versions) {
+    @Test
+    void everyMessageArrivesOnceAndInItsSendersOrder() {
         Seeds.forEach(
                 Depth.of(1, 3, 200),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, SENDERS + 1, cluster -> {
                     var load = new Load(cluster);
                     cluster.advance(ofSeconds(5));
                     cluster.delay(ofMillis(1), ofMillis(40));
-                    if (versions == Versions.MIXED) {
-                        SimulationInternals.limitProtocol(cluster, SENDERS + 1, 1);
-                    }
                     load.sendFor(ofMillis(500));
                     int first = cluster.join();
                     load.sendFor(ofSeconds(2));

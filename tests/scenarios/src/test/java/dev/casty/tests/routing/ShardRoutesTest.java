@@ -10,7 +10,6 @@ import dev.casty.cluster.UnknownTypeException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.routing.Notebook.Nap;
 import dev.casty.tests.routing.Notebook.Read;
 import dev.casty.tests.routing.Notebook.Stop;
@@ -67,17 +66,6 @@ class ShardRoutesTest {
     @Test
     void theFirstMessageToAnActorNeedsNoLookup() {
         run(2, scene -> assertThat(scene.roundTripsToRead(1)).isEqualTo(1));
-    }
-
-    @Test
-    void anOwnerOfProtocol1IsAskedToActivateEachActor() {
-        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
-            SimulationInternals.limitProtocol(cluster, 1, 1);
-            var scene = open(cluster, cluster.join());
-
-            assertThat(scene.roundTripsToRead(1)).isEqualTo(2);
-            assertThat(scene.roundTripsToRead(1)).isEqualTo(1);
-        });
     }
 
     @Test

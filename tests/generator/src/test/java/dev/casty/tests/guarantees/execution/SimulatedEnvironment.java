@@ -2,31 +2,20 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSystem;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.SimulationInternals;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Storage;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * The nodes of a cluster simulation, in virtual time. If the seed is odd, every other node that starts during the run
- * is limited to wire protocol 1, so that deployments, restarts and joins give mixed clusters in both directions. That
- * protocol has no transactions, so programs with those are exempt.
- */
+/** The nodes of a cluster simulation, in virtual time. */
 final class SimulatedEnvironment implements ClusterEnvironment {
     private final ClusterSimulation simulation;
     private final boolean shared;
-    private final boolean mixesProtocols;
-    private int starts;
 
     SimulatedEnvironment(ClusterSimulation simulation, World world) {
         this.simulation = simulation;
         shared = world.program().storage() == Storage.SHARED;
-        mixesProtocols = world.program().seed() % 2 != 0
-                && !world.program().isSerial()
-                && world.program().actions().stream()
-                        .noneMatch(each -> each instanceof Action.Bank || each instanceof Action.Atomic);
         for (int node = 0; node < Cluster.MAX_NODES_EVER; node++) {
             simulation.provide(node, World.class, world);
         }
@@ -44,7 +33,6 @@ final class SimulatedEnvironment implements ClusterEnvironment {
 
     @Override
     public int join() {
-        chooseProtocol(simulation.size());
         return simulation.join();
     }
 
@@ -60,19 +48,12 @@ final class SimulatedEnvironment implements ClusterEnvironment {
 
     @Override
     public void restart(int node) {
-        chooseProtocol(node);
         simulation.restart(node);
     }
 
     @Override
     public void pause(int node, boolean on) {
         simulation.pause(node, on);
-    }
-
-    private void chooseProtocol(int node) {
-        if (mixesProtocols) {
-            SimulationInternals.limitProtocol(simulation, node, starts++ % 2 + 1);
-        }
     }
 
     @Override

@@ -19,10 +19,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Damaged announcements, requests and responses are decoded or rejected as malformed, and cause no other failure. */
-class Protocol2FuzzTest {
+/** Damaged introductions, requests and responses are decoded or rejected as malformed, and cause no other failure. */
+class LinkFuzzTest {
     private static final int INPUTS = Depth.scaled(20_000);
-    private static final int[] REQUEST_ITEMS = {40, 41, 42, 43, 50, 51, 60, 61, ItemKind.REQUEST, ItemKind.RESPONSE};
 
     private final AtomicInteger accepted = new AtomicInteger();
     private final AtomicInteger rejected = new AtomicInteger();
@@ -49,32 +48,31 @@ class Protocol2FuzzTest {
     }
 
     @Test
-    void capabilitiesThatAreAcceptedSurviveARoundTrip() {
-        var all = new Capabilities(2, Set.of(Capability.values()), "zone", Set.of("main", "gpu"));
+    void introductionsThatAreAcceptedSurviveARoundTrip() {
+        var all = new Introduction(2, "zone", Set.of("main", "gpu"));
         Seeds.forEach(
                 INPUTS,
-                seed -> decode(() -> {
-                    var read = Capabilities.read(damaged(new SplittableRandom(seed), all::write));
-                    var written = Unpooled.buffer();
-                    read.write(written);
-                    assertThat(Capabilities.read(written)).isEqualTo(read);
-                }));
+                seed -> decode(() -> Introduction.read(damaged(new SplittableRandom(seed), all::write))
+                        .ifPresent(read -> {
+                            var written = Unpooled.buffer();
+                            read.write(written);
+                            assertThat(Introduction.read(written)).contains(read);
+                        })));
 
         assertThat(accepted).hasPositiveValue();
         assertThat(rejected).hasPositiveValue();
     }
 
     @Test
-    void requestsAndResponsesOfBothProtocolsAreHandledOrRejected() {
+    void requestsAndResponsesAreHandledOrRejected() {
         Seeds.forEach(INPUTS, seed -> {
             var random = new SplittableRandom(seed);
             var node = LinkedNode.first(new VirtualScheduler());
             var peer = node.another();
             var requests = node.links().requests();
-            node.links()
-                    .negotiation()
-                    .onIntroduction(
-                            node.to(peer), Unpooled.EMPTY_BUFFER, new Capabilities(2, Set.of(Capability.values())));
+            var introduction = Unpooled.buffer();
+            peer.links().introductions().own().write(introduction);
+            node.links().introductions().onIntroduction(peer.self(), introduction);
             for (var kind : RequestKind.values()) {
                 requests.serve(kind, body -> {
                     var text = Primitives.readString(body, 10);
@@ -85,9 +83,10 @@ class Protocol2FuzzTest {
             var item = damaged(
                     random, out -> Primitives.writeString(out.writeByte(1).writeByte(1), "some text"));
 
-            decode(() -> assertThat(
-                            requests.received(node.to(peer), REQUEST_ITEMS[random.nextInt(REQUEST_ITEMS.length)], item))
-                    .isTrue());
+            decode(
+                    random.nextBoolean()
+                            ? () -> requests.onRequest(node.to(peer), item)
+                            : () -> requests.onResponse(node.to(peer), item));
             node.links().close();
         });
 
