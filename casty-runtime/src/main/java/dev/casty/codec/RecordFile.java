@@ -2,6 +2,7 @@ package dev.casty.codec;
 
 import dev.casty.runtime.classfile.ClassFile;
 import dev.casty.runtime.classfile.ClassFile.Member;
+import java.lang.classfile.Opcode;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -12,11 +13,10 @@ import java.util.Optional;
  */
 record RecordFile(int components, boolean hasPlainAccessors) {
 
-    /** The code's length, {@code aload_0} and {@code getfield}, which leaves room only for the field and a return. */
-    private static final byte[] GETTER = {0, 0, 0, 5, 0x2a, (byte) 0xb4};
+    /** {@code aload_0}, {@code getfield} with its operand, and a return. */
+    private static final int GETTER_BYTES = 5;
 
-    /** The sizes of the stack and of the local variables precede the code. */
-    private static final int CODE_OFFSET = 4;
+    private static final byte[] GETTER_START = {(byte) Opcode.ALOAD_0.bytecode(), (byte) Opcode.GETFIELD.bytecode()};
 
     private static final ClassValue<Optional<RecordFile>> FILES = new ClassValue<>() {
         @Override
@@ -45,7 +45,10 @@ record RecordFile(int components, boolean hasPlainAccessors) {
     private static boolean isGetter(Member method) {
         return !method.isSynthetic()
                 && method.descriptor().startsWith("()")
-                && method.code().length > 0
-                && Arrays.equals(method.code(), CODE_OFFSET, CODE_OFFSET + GETTER.length, GETTER, 0, GETTER.length);
+                && method.code()
+                        .filter(code -> code.codeLength() == GETTER_BYTES)
+                        .filter(code ->
+                                Arrays.equals(Arrays.copyOf(code.codeArray(), GETTER_START.length), GETTER_START))
+                        .isPresent();
     }
 }

@@ -1,39 +1,45 @@
 package dev.casty.runtime.classfile;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
-/**
- * A minimal class file parser that reads the constant pool, the fields and the methods (JVMS 4.4 to 4.6). Classes have
- * internal names, such as {@code java/lang/System}.
- */
+/** The constants, fields and methods of a class file. Classes have internal names, such as {@code java/lang/System}. */
 public final class ClassFile {
-    private static final int HEADER_BYTES = 8;
-
-    private static final int PRIVATE = 0x0002;
-    private static final int STATIC = 0x0008;
-    private static final int FINAL = 0x0010;
-    private static final int SYNTHETIC = 0x1000;
-
-    private final ConstantPool constants;
-    private final int flags;
-    private final String name;
-    private final int superclass;
-    private final List<Integer> interfaces;
-    private final List<Member> fields;
+    private final ClassModel model;
     private final List<Member> methods;
-    private final List<Bootstrap> bootstraps;
 
     /** A field that the class refers to. The owner may have inherited it. */
-    public record FieldRef(String owner, String name, String descriptor) {}
+    public record FieldRef(String owner, String name, String descriptor) {
+        static FieldRef of(MemberRefEntry entry) {
+            return new FieldRef(
+                    entry.owner().asInternalName(),
+                    entry.name().stringValue(),
+                    entry.type().stringValue());
+        }
+    }
 
     /** A method that the class refers to. The owner may have inherited it. */
     public record MethodRef(String owner, String name, String descriptor) {
+        static MethodRef of(MemberRefEntry entry) {
+            return new MethodRef(
+                    entry.owner().asInternalName(),
+                    entry.name().stringValue(),
+                    entry.type().stringValue());
+        }
+
         public boolean isConstructor() {
             return name.equals("<init>");
         }
@@ -43,43 +49,43 @@ public final class ClassFile {
      * A field or method.
      *
      * @param signature the generic signature, or the descriptor if the member is not generic
-     * @param code the {@code Code} attribute, or an empty array
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Member(int flags, String name, String descriptor, String signature, byte[] code) {
+    public record Member(int flags, String name, String descriptor, String signature, Optional<CodeAttribute> code) {
+        static Member of(AttributedElement member, int flags, Utf8Entry name, Utf8Entry descriptor) {
+            var signature = member.findAttribute(Attributes.signature()).map(each -> each.signature());
+            return new Member(
+                    flags,
+                    name.stringValue(),
+                    descriptor.stringValue(),
+                    signature.orElse(descriptor).stringValue(),
+                    member.findAttribute(Attributes.code()));
+        }
+
         public boolean isStatic() {
-            return (flags & STATIC) != 0;
+            return Modifier.isStatic(flags);
         }
 
         public boolean isSynthetic() {
-            return (flags & SYNTHETIC) != 0;
+            return (flags & AccessFlag.SYNTHETIC.mask()) != 0;
         }
 
         public boolean isOverridable() {
-            return (flags & (PRIVATE | STATIC | FINAL)) == 0;
+            return (flags & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0;
         }
     }
 
-    /** The method that links a dynamic call site, and its arguments, as indexes of constants. */
-    record Bootstrap(int handle, List<Integer> arguments) {}
-
-    private ClassFile(DataInputStream in) throws IOException {
-        in.skipNBytes(HEADER_BYTES);
-        constants = new ConstantPool(in);
-        flags = in.readUnsignedShort();
-        name = constants.className(in.readUnsignedShort());
-        superclass = in.readUnsignedShort();
-        interfaces = readIndexes(in);
-        fields = readMembers(in);
-        methods = readMembers(in);
-        bootstraps = readBootstraps(in);
+    private ClassFile(byte[] bytes) {
+        model = java.lang.classfile.ClassFile.of().parse(bytes);
+        methods = model.methods().stream()
+                .map(each -> Member.of(each, each.flags().flagsMask(), each.methodName(), each.methodType()))
+                .toList();
     }
 
     /** Returns empty if the file has an unknown format or is not available, as for a lambda or in a native image. */
     public static Optional<ClassFile> of(Class<?> type) {
         try {
             return read(type, type.getName().replace('.', '/'));
-        } catch (IOException unreadable) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -87,91 +93,43 @@ public final class ClassFile {
     /** Reads a class file as a resource of {@code origin}, or returns empty if there is none. */
     public static Optional<ClassFile> read(Class<?> origin, String internalName) throws IOException {
         try (var file = origin.getResourceAsStream("/" + internalName + ".class")) {
-            return file == null
-                    ? Optional.empty()
-                    : Optional.of(new ClassFile(new DataInputStream(new BufferedInputStream(file))));
+            return file == null ? Optional.empty() : Optional.of(new ClassFile(file.readAllBytes()));
+        } catch (IllegalArgumentException malformed) {
+            throw new IOException(malformed);
         }
-    }
-
-    private static List<Integer> readIndexes(DataInputStream in) throws IOException {
-        var indexes = new ArrayList<Integer>();
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            indexes.add(in.readUnsignedShort());
-        }
-        return indexes;
-    }
-
-    private List<Member> readMembers(DataInputStream in) throws IOException {
-        var members = new ArrayList<Member>();
-        for (int left = in.readUnsignedShort(); left > 0; left--) {
-            members.add(readMember(in));
-        }
-        return members;
-    }
-
-    private Member readMember(DataInputStream in) throws IOException {
-        int access = in.readUnsignedShort();
-        var memberName = constants.text(in.readUnsignedShort());
-        var descriptor = constants.text(in.readUnsignedShort());
-        var signature = descriptor;
-        var code = new byte[0];
-        for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-            var attribute = constants.text(in.readUnsignedShort());
-            int length = in.readInt();
-            switch (attribute) {
-                case "Signature" -> signature = constants.text(in.readUnsignedShort());
-                case "Code" -> code = in.readNBytes(length);
-                default -> in.skipNBytes(length);
-            }
-        }
-        return new Member(access, memberName, descriptor, signature, code);
-    }
-
-    private List<Bootstrap> readBootstraps(DataInputStream in) throws IOException {
-        var found = new ArrayList<Bootstrap>();
-        for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-            var attribute = constants.text(in.readUnsignedShort());
-            int length = in.readInt();
-            if (!attribute.equals("BootstrapMethods")) {
-                in.skipNBytes(length);
-                continue;
-            }
-            for (int left = in.readUnsignedShort(); left > 0; left--) {
-                found.add(new Bootstrap(in.readUnsignedShort(), readIndexes(in)));
-            }
-        }
-        return found;
     }
 
     public String name() {
-        return name;
+        return model.thisClass().asInternalName();
     }
 
     public boolean isFinal() {
-        return (flags & FINAL) != 0;
+        return model.flags().has(AccessFlag.FINAL);
     }
 
     /** Returns empty for {@code Object}. */
     public Optional<String> superclass() {
-        return superclass == 0 ? Optional.empty() : Optional.of(constants.className(superclass));
+        return model.superclass().map(ClassEntry::asInternalName);
     }
 
     public Stream<String> interfaces() {
-        return interfaces.stream().map(constants::className);
+        return model.interfaces().stream().map(ClassEntry::asInternalName);
     }
 
     /** Returns the strings in the code and in the annotations, and all names and descriptors. */
     public Stream<String> texts() {
-        return constants.texts();
+        return constants(Utf8Entry.class).map(Utf8Entry::stringValue);
     }
 
     /** Returns the classes and array types that the code uses, and the nested, enclosing and permitted classes. */
     public Stream<String> referencedClasses() {
-        return constants.classNames();
+        return constants(ClassEntry.class).map(ClassEntry::asInternalName);
     }
 
     public Stream<Member> instanceFields() {
-        return fields.stream().filter(each -> !each.isStatic());
+        return model.fields().stream()
+                .map(each -> Member.of(each, each.flags().flagsMask(), each.fieldName(), each.fieldType()))
+                .filter(each -> !each.isStatic());
     }
 
     /** Returns the methods, including the static ones and the constructors. */
@@ -184,21 +142,27 @@ public final class ClassFile {
     }
 
     public Stream<FieldRef> accessedFields() {
-        return constants.fields();
+        return constants(FieldRefEntry.class).map(FieldRef::of);
     }
 
     public Stream<MethodRef> calledMethods() {
-        return constants.methods();
+        return constants(MemberRefEntry.class)
+                .filter(each -> !(each instanceof FieldRefEntry))
+                .map(MethodRef::of);
+    }
+
+    private <T> Stream<T> constants(Class<T> kind) {
+        return StreamSupport.stream(model.constantPool().spliterator(), false)
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     /**
      * Decodes one of this class's methods, or returns empty if it is abstract or native.
      *
-     * @throws IllegalArgumentException if it has an unknown or obsolete instruction
+     * @throws IllegalArgumentException if it has an obsolete instruction
      */
     public Optional<MethodBody> bodyOf(Member method) {
-        return method.code().length == 0
-                ? Optional.empty()
-                : Optional.of(new BytecodeReader(constants, bootstraps, method.code()).read());
+        return method.code().map(code -> new BytecodeReader(code).read());
     }
 }

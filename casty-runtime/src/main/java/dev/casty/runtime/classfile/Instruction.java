@@ -49,6 +49,7 @@ public sealed interface Instruction {
     /** Continues at the target, or also at the next instruction if it has operands to test. */
     record Jump(int popped, int target) implements Instruction {}
 
+    /** A case that continues at the default may be left out. */
     record Switch(Map<Integer, Integer> cases, int otherwise) implements Instruction {}
 
     record Return(int size) implements Instruction {}

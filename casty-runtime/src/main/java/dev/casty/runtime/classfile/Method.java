@@ -17,7 +17,7 @@ public record Method(ClassFile owner, Member member) {
     }
 
     public boolean hasCode() {
-        return member.code().length > 0;
+        return member.code().isPresent();
     }
 
     /** Returns the declared type in each slot of the receiver and the parameters. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.runtime.classfile.ClassFile.Member;
 import dev.casty.runtime.classfile.Instruction.Dispatch;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -40,7 +39,7 @@ class BytecodeReaderTest {
     void everyPathKeepsTheStackWithinItsRecordedSize(Class<?> type) {
         var file = ClassFile.of(type).orElseThrow();
 
-        assertThat(file.methods().filter(each -> each.code().length > 0))
+        assertThat(file.methods().filter(each -> each.code().isPresent()))
                 .isNotEmpty()
                 .allSatisfy(method -> check(method, file.bodyOf(method).orElseThrow()));
     }
@@ -61,7 +60,7 @@ class BytecodeReaderTest {
                 assertThat(next.getValue()).as(method.name()).isEqualTo(earlier);
             }
         }
-        int recordedSize = ByteBuffer.wrap(method.code()).getChar();
+        int recordedSize = method.code().orElseThrow().maxStack();
         assertThat(depths.keySet())
                 .as(method.name())
                 .isEqualTo(body.instructions().keySet());
