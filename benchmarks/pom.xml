@@ -24,8 +24,8 @@
     <!-- Includes provided dependencies, because CompileTime runs the processor. -->
     <exec.classpathScope>test</exec.classpathScope>
 
-    <pekko.version>1.7.0</pekko.version>
-    <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
+    <pekko.version>2.1.0</pekko.version>
+    <pekko-jdbc.version>2.0.0</pekko-jdbc.version>
     <vertx.version>5.2.5</vertx.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <dbos.version>1.1.0-m6</dbos.version>
@@ -70,6 +70,15 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.22.0</version>
     </dependency>
     <!-- The peers. See docs/decisions/benchmark-method.md#peers for why these were chosen. -->
     <dependency>
@@ -148,19 +157,6 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- For the five tests that docs/decisions/build.md compares. -->
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-actor-testkit-typed_2.13</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-testkit_2.13</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -3,7 +3,6 @@ package dev.casty.benchmarks.carts;
 import dev.casty.benchmarks.carts.CartsFork.Command;
 import dev.casty.benchmarks.fork.BackgroundLoad;
 import dev.casty.benchmarks.fork.Database;
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.Spread;
@@ -25,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Measures the cart service in process. Each subject gets one JVM, which is warmed up once and then stays idle between
@@ -95,7 +95,7 @@ public final class CartsBenchmark {
             return section.withDetails(tables.csv());
         } finally {
             running.values().forEach(each -> each.jvm.close());
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.compile;
 
-import dev.casty.benchmarks.fork.Folders;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Measures how much the annotation processor adds to compile time. It repeatedly compiles a project of 300 actors in
@@ -40,7 +40,7 @@ public final class CompileTime {
         try {
             new CompileTime(project).run();
         } finally {
-            Folders.delete(project);
+            PathUtils.deleteDirectory(project);
         }
     }
 
@@ -126,7 +126,7 @@ public final class CompileTime {
     private Path fresh(String name) throws IOException {
         var folder = project.resolve(name);
         if (Files.exists(folder)) {
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
         return Files.createDirectories(folder);
     }

@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.Results;
@@ -14,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Runs the durability and delivery benchmarks, alternating between their subjects. Each fork gets its own
@@ -55,7 +55,7 @@ public final class DurableForks {
             }
             return new Section(markdown.apply(Files.getFileStore(folder)), results.failures());
         } finally {
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 
@@ -71,7 +71,7 @@ public final class DurableForks {
             }
         }
         results.alternate(forks);
-        Folders.delete(folder);
+        PathUtils.deleteDirectory(folder);
     }
 
     /** Describes a fork whose temporary files, such as native libraries and locks, are deleted with its folder. */

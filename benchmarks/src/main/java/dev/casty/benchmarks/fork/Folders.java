@@ -3,7 +3,6 @@ package dev.casty.benchmarks.fork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /** Manages the folders that forks write to. */
 public final class Folders {
@@ -12,14 +11,5 @@ public final class Folders {
     /** Returns the folder for logs, thread dumps and the results of each part, creating it if necessary. */
     public static Path output() throws IOException {
         return Files.createDirectories(Path.of("target", "results")).toAbsolutePath();
-    }
-
-    /** Deletes a folder recursively. */
-    public static void delete(Path folder) throws IOException {
-        try (var all = Files.walk(folder)) {
-            for (var each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

@@ -18,6 +18,9 @@ import java.util.Objects;
  * @param timeout how long the JVM may work without a pause before its threads are dumped and it is killed
  */
 public record ForkedJvm(String name, List<String> options, Class<?> program, List<String> arguments, Duration timeout) {
+    /** Pekko's remoting needs this option. All subjects get it, so that their JVMs differ in nothing else. */
+    public static final String OPEN_UNSAFE = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
+
     /** Starts the JVM and waits until it exits or times out. */
     public Outcome run() throws IOException, InterruptedException {
         return Objects.requireNonNull(Alternation.run(Map.of(name, this)).get(name));
@@ -25,7 +28,7 @@ public record ForkedJvm(String name, List<String> options, Class<?> program, Lis
 
     /** Starts the JVM without waiting for it. */
     public RunningJvm start() throws IOException {
-        var command = new ArrayList<>(List.of(tool("java"), "-D" + ParentJvm.FORKED + "=true"));
+        var command = new ArrayList<>(List.of(tool("java"), OPEN_UNSAFE, "-D" + ParentJvm.FORKED + "=true"));
         if (!options.contains("-cp")) {
             command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         }

@@ -1,92 +1,88 @@
 package dev.casty.benchmarks.harness;
 
-import java.util.Arrays;
-import java.util.HashMap;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
-/** The words of a command line, by option. All methods throw {@link IllegalArgumentException} for invalid input. */
+/** The command line of the harness, up to the first {@code --then}. {@link Options} gives it a meaning. */
+@Command(
+        name = "Harness",
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        usageHelpWidth = 120,
+        description = "Lists are separated by commas, or are \"all\". Their defaults are those of docs/performance.md.",
+        footer = "--then begins another selection of payments for the same JVMs, with --subject to --lead-in.")
 final class Arguments {
-    private final Map<String, String> values = new HashMap<>();
+    @Option(names = "--part", split = ",", description = "the parts to measure")
+    List<String> parts = List.of();
 
-    /** One argument may contain several options separated by spaces, because Maven passes them that way. */
-    Arguments(Set<String> flags, Set<String> withValue, String... arguments) {
-        var words = Arrays.stream(String.join(" ", arguments).split(" ", -1))
-                .flatMap(word -> word.startsWith("--") ? Arrays.stream(word.split("=", 2)) : Stream.of(word))
-                .filter(word -> !word.isEmpty())
-                .iterator();
-        while (words.hasNext()) {
-            var option = words.next();
-            if (flags.contains(option)) {
-                values.put(option, "");
-            } else if (!withValue.contains(option)) {
-                throw new IllegalArgumentException(option + " is not an option");
-            } else if (values.containsKey(option)) {
-                throw new IllegalArgumentException(option + " must be given only once");
-            } else if (words.hasNext()) {
-                values.put(option, words.next());
-            } else {
-                throw new IllegalArgumentException(option + " needs a value");
-            }
+    @Option(names = "--workload", split = ",", description = "for workloads, which becomes the default part")
+    List<String> workloads = List.of();
+
+    @Option(names = "--peer", split = ",", description = "likewise")
+    List<String> peers = List.of();
+
+    @Option(names = "--load", split = ",", description = "for carts and, except for cold and distant, http")
+    List<String> loads = List.of();
+
+    @Option(names = "--classes", description = "for carts and warm-up: measure another compiled checkout")
+    @Nullable
+    Path classes;
+
+    @Option(names = "--aot", description = "for carts and warm-up: start from an AOT cache; payments add SUBJECT+aot")
+    boolean aot;
+
+    @Option(names = "--postgres", description = "a JDBC URL instead of a temporary server")
+    @Nullable
+    String postgres;
+
+    @Option(names = "--forks", description = "JVMs per result; by default 3 for parts of the page, and otherwise 5")
+    int forks;
+
+    @Option(names = "--disk", description = "where file journals are written and deleted; java.io.tmpdir by default")
+    Path disk = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(names = "--quick", description = "run just long enough to see that the benchmarks work")
+    boolean quick;
+
+    @Option(names = "--output", description = "the page to update; docs/performance.md for a complete run")
+    @Nullable
+    Path output;
+
+    @Mixin
+    PaymentSelection selection = new PaymentSelection();
+
+    @Mixin
+    PaymentMethod payments = new PaymentMethod();
+
+    /**
+     * Fills the fields of a command. One word may contain several options, because Maven passes them that way.
+     *
+     * @throws IllegalArgumentException if an option is unknown or has an invalid value
+     */
+    static ParseResult parse(Object command, String... words) {
+        var line = String.join(" ", words).strip();
+        try {
+            return new CommandLine(command).parseArgs(line.isEmpty() ? new String[0] : line.split(" +", -1));
+        } catch (ParameterException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    boolean hasAny(String... options) {
-        return Arrays.stream(options).anyMatch(values::containsKey);
+    static String usage() {
+        return new CommandLine(new Arguments()).getUsageMessage();
     }
 
-    Optional<String> value(String option) {
-        return Optional.ofNullable(values.get(option));
-    }
-
-    int number(String option, int min, int byDefault) {
-        return value(option).map(each -> parse(option, each, min)).orElse(byDefault);
-    }
-
-    /** Returns the numbers in an option's comma-separated list. */
-    List<Integer> numbers(String option, int min, int byDefault) {
-        return Arrays.stream(value(option).orElse(Integer.toString(byDefault)).split(",", -1))
-                .map(each -> parse(option, each, min))
-                .toList();
-    }
-
-    private static int parse(String option, String word, int min) {
-        if (!word.matches("[0-9]+") || Integer.parseInt(word) < min) {
-            throw new IllegalArgumentException(
-                    "%s must be a number of at least %d, but was %s".formatted(option, min, word));
+    static int atLeast(int min, String option, int value) {
+        if (value < min) {
+            throw new IllegalArgumentException("%s must be at least %d, but was %d".formatted(option, min, value));
         }
-        return Integer.parseInt(word);
-    }
-
-    /** Returns the constants in an option's comma-separated list, or all of them for {@code all}. */
-    <E extends Enum<E>> List<E> selection(String option, E[] constants, List<E> defaults) {
-        var value = values.get(option);
-        if (value == null) {
-            return defaults;
-        }
-        if (value.equals("all")) {
-            return List.of(constants);
-        }
-        var ids = Set.copyOf(List.of(value.split(",", -1)));
-        var selected =
-                Arrays.stream(constants).filter(each -> ids.contains(id(each))).toList();
-        if (selected.size() < ids.size()) {
-            throw new IllegalArgumentException(
-                    "%s must be among %s, but was %s".formatted(option, ids(constants), value));
-        }
-        return selected;
-    }
-
-    static String id(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static String ids(Enum<?>[] constants) {
-        return Arrays.stream(constants).map(Arguments::id).collect(Collectors.joining(" "));
+        return value;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Locale;
  * </pre>
  *
  * <p>Each {@link Part} is printed and saved as soon as it ends, and a failed part doesn't stop the others. See
- * {@link Options#USAGE} for the options, and {@code docs/decisions/benchmark-method.md} for the method.
+ * {@link Arguments} for the options, and {@code docs/decisions/benchmark-method.md} for the method.
  */
 public final class Harness {
     private Harness() {}
@@ -32,7 +32,7 @@ public final class Harness {
         try {
             options = Options.read(args);
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + "\n" + Options.USAGE);
+            System.err.println(e.getMessage() + "\n" + Arguments.usage());
             System.exit(2);
             return;
         }

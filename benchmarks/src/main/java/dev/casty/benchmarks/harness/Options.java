@@ -5,14 +5,16 @@ import dev.casty.benchmarks.carts.CartOptions;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.payments.PaymentOptions;
 import dev.casty.benchmarks.payments.PaymentsBenchmark;
-import dev.casty.benchmarks.subject.Subject;
 import dev.casty.benchmarks.workload.Workload;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The command-line options of the harness.
@@ -31,43 +33,12 @@ record Options(
         CartOptions carts,
         Path disk,
         @Nullable Path output) {
-    static final String USAGE = """
-        Lists are separated by commas, or are "all". Their defaults are those of docs/performance.md.
-        --part LIST       %s
-        --workload LIST   for workloads, which becomes the default part: %s
-        --peer LIST       likewise: %s
-        --subject LIST    for carts, which becomes the default part, and for payments, http and warm-up: %s
-        --load LIST       for carts and, except for cold and distant, http: %s
-        --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
-        --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25); payments add SUBJECT+aot
-        --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL instead of a temporary server
-        --forks N         JVMs per result in the other parts; by default 3 for parts of the page, and otherwise 5
-        --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
-        --quick           run just long enough to see that the benchmarks work
-        --output FILE     the page to update; by default docs/performance.md for a complete run, and otherwise none
-        %s\
-        """.formatted(
-                    Arguments.ids(Part.values()),
-                    Arguments.ids(Workload.values()),
-                    Arguments.ids(Peer.values()),
-                    Arguments.ids(Subject.values()),
-                    Arguments.ids(CartLoad.values()),
-                    PaymentArguments.USAGE);
-
     private static final int FORKS_ON_PAGE = 3;
-    private static final Set<String> FLAGS = Set.of("--quick", "--aot");
-    private static final Set<String> WITH_VALUE = PaymentArguments.union(
-            PaymentArguments.OWN,
-            "--part",
-            "--workload",
-            "--peer",
-            "--subject",
-            "--load",
-            "--classes",
-            "--postgres",
-            "--forks",
-            "--disk",
-            "--output");
+    private static final List<String> FURTHER_PAYMENTS_ON_PAGE = List.of(
+            "--payment atomic --callers 1,8", "--payment atomic --round-trip 1", "--payment atomic --accounts 1000000");
+    private static final List<String> ONLY_FOR_PAYMENTS = Stream.concat(
+                    PaymentSelection.OWN.stream(), PaymentMethod.OWN.stream())
+            .toList();
 
     /**
      * Parses the command line.
@@ -76,59 +47,74 @@ record Options(
      */
     static Options read(String... words) {
         var selections = List.of(String.join(" ", words).split(" --then ", -1));
-        var arguments = new Arguments(FLAGS, WITH_VALUE, selections.getFirst());
-        boolean quick = arguments.hasAny("--quick");
-        var disk = Path.of(arguments.value("--disk").orElse(System.getProperty("java.io.tmpdir")));
-        var parts = arguments.selection("--part", Part.values(), defaultParts(arguments));
-        if (selections.size() > 1 && !parts.contains(Part.PAYMENTS)) {
+        var further = selections.subList(1, selections.size());
+        var arguments = new Arguments();
+        var given = Arguments.parse(arguments, selections.getFirst());
+        var parts = Ids.select(arguments.parts, Part.values(), defaultParts(given));
+        if (!further.isEmpty() && !parts.contains(Part.PAYMENTS)) {
             throw new IllegalArgumentException("--then has no effect on the selected parts");
         }
-        boolean complete = parts.equals(Part.ON_PAGE) && !arguments.hasAny("--quick", "--part");
-        var subjects = arguments.selection("--subject", Subject.values(), List.of());
-        var postgres = arguments.value("--postgres").orElse(null);
+        boolean complete = parts.equals(Part.ON_PAGE) && !hasAny(given, List.of("--quick", "--part"));
+        boolean hasPaymentsOfPage = !arguments.quick && further.isEmpty() && !hasAny(given, PaymentSelection.OWN);
         var options = new Options(
-                quick,
-                arguments.value("--forks").map(Integer::parseInt).orElse(0),
+                arguments.quick,
+                Arguments.atLeast(0, "--forks", arguments.forks),
                 parts,
-                arguments.selection("--workload", Workload.values(), Workloads.ON_PAGE),
-                arguments.selection("--peer", Peer.values(), Workloads.PEERS_ON_PAGE),
-                PaymentArguments.read(arguments, selections.subList(1, selections.size()), disk),
+                Ids.select(arguments.workloads, Workload.values(), Workloads.ON_PAGE),
+                Ids.select(arguments.peers, Peer.values(), Workloads.PEERS_ON_PAGE),
+                payments(arguments, hasPaymentsOfPage ? FURTHER_PAYMENTS_ON_PAGE : further),
                 new CartOptions(
-                        subjects,
-                        arguments.selection("--load", CartLoad.values(), List.of()),
-                        quick,
-                        disk,
-                        postgres,
-                        arguments.value("--classes").map(Path::of).orElse(null),
-                        arguments.hasAny("--aot")),
-                disk,
-                arguments.value("--output").map(Path::of).orElse(complete ? Page.inCheckout() : null));
-        options.validate(arguments);
+                        arguments.selection.subjects(List.of()),
+                        Ids.select(arguments.loads, CartLoad.values(), List.of()),
+                        arguments.quick,
+                        arguments.disk,
+                        arguments.postgres,
+                        arguments.classes,
+                        arguments.aot),
+                arguments.disk,
+                arguments.output == null && complete ? Page.inCheckout() : arguments.output);
+        options.validate(given);
         return options;
     }
 
-    private static List<Part> defaultParts(Arguments arguments) {
-        if (arguments.hasAny("--workload", "--peer")) {
-            return List.of(Part.WORKLOADS);
+    private static PaymentOptions payments(Arguments arguments, List<String> furtherSelections) {
+        var subjects = arguments.selection.subjects(PaymentsBenchmark.SUBJECTS);
+        var cases = new LinkedHashSet<>(arguments.selection.cases(subjects, arguments.quick));
+        for (var words : furtherSelections) {
+            var selection = new PaymentSelection();
+            Arguments.parse(selection, words);
+            cases.addAll(selection.cases(subjects, arguments.quick));
         }
-        if (PaymentArguments.OWN.stream().anyMatch(arguments::hasAny)) {
-            return List.of(Part.PAYMENTS);
-        }
-        return arguments.hasAny("--subject", "--load", "--classes", "--aot") ? List.of(Part.CARTS) : Part.ON_PAGE;
+        return arguments.payments.options(List.copyOf(cases), arguments);
     }
 
-    private void validate(Arguments arguments) {
+    private static List<Part> defaultParts(ParseResult given) {
+        if (hasAny(given, List.of("--workload", "--peer"))) {
+            return List.of(Part.WORKLOADS);
+        }
+        if (hasAny(given, ONLY_FOR_PAYMENTS)) {
+            return List.of(Part.PAYMENTS);
+        }
+        return hasAny(given, List.of("--subject", "--load", "--classes", "--aot")) ? List.of(Part.CARTS) : Part.ON_PAGE;
+    }
+
+    private static boolean hasAny(ParseResult given, List<String> options) {
+        return options.stream().anyMatch(given::hasMatchedOption);
+    }
+
+    private void validate(ParseResult given) {
         var singleFork = EnumSet.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.SCALING, Part.WARM_UP);
-        requireEffect(arguments, "--postgres", singleFork);
-        requireEffect(arguments, "--forks", EnumSet.complementOf(singleFork));
-        requireEffect(arguments, "--subject", Set.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.WARM_UP));
-        PaymentArguments.OWN.forEach(each -> requireEffect(arguments, each, Set.of(Part.PAYMENTS)));
-        requireEffect(arguments, "--load", Set.of(Part.CARTS, Part.HTTP));
-        if (arguments.hasAny("--aot")
+        requireEffect(given, "--postgres", singleFork);
+        requireEffect(given, "--forks", EnumSet.complementOf(singleFork));
+        requireEffect(given, "--subject", Set.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.WARM_UP));
+        ONLY_FOR_PAYMENTS.forEach(each -> requireEffect(given, each, Set.of(Part.PAYMENTS)));
+        requireEffect(given, "--load", Set.of(Part.CARTS, Part.HTTP));
+        if (given.hasMatchedOption("--aot")
                 && !Set.of(Part.PAYMENTS, Part.CARTS, Part.WARM_UP).containsAll(parts)) {
             throw new IllegalArgumentException("--aot works only with the parts payments, carts and warm-up");
         }
-        if (arguments.hasAny("--classes") && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
+        if (given.hasMatchedOption("--classes")
+                && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
             throw new IllegalArgumentException("--classes works only with the parts carts and warm-up");
         }
         if (parts.contains(Part.HTTP)
@@ -139,13 +125,10 @@ record Options(
             throw new IllegalArgumentException(
                     "the part payments supports only the subjects transaction, upsert, casty and casty-cluster");
         }
-        if (forks < 0) {
-            throw new IllegalArgumentException("--forks must not be negative, but was " + forks);
-        }
     }
 
-    private void requireEffect(Arguments arguments, String option, Set<Part> affected) {
-        if (arguments.hasAny(option) && Collections.disjoint(parts, affected)) {
+    private void requireEffect(ParseResult given, String option, Set<Part> affected) {
+        if (given.hasMatchedOption(option) && Collections.disjoint(parts, affected)) {
             throw new IllegalArgumentException(option + " has no effect on the selected parts");
         }
     }

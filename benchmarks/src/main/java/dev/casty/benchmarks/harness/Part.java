@@ -76,6 +76,6 @@ enum Part {
 
     /** Returns the name used on the command line, such as {@code "start-up"}. */
     String id() {
-        return Arguments.id(this);
+        return Ids.of(this);
     }
 }

@@ -16,7 +16,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
+import picocli.CommandLine.Option;
 
 /**
  * Regenerates the README's figures. Each of its runs starts new JVMs and a new database, so a range also covers the
@@ -27,16 +27,17 @@ public final class ReadmeBenchmark {
     private static final PageRegion FIGURES = new PageRegion("figures");
     private static final PageRegion ORIGIN = new PageRegion("readme");
 
-    private final boolean quick;
+    @Option(names = "--quick")
+    private boolean quick;
+
     private final ReadmeFigures figures = new ReadmeFigures();
 
-    private ReadmeBenchmark(boolean quick) {
-        this.quick = quick;
-    }
+    private ReadmeBenchmark() {}
 
     public static void main(String[] args) throws IOException, SQLException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
-        var benchmark = new ReadmeBenchmark(new Arguments(Set.of("--quick"), Set.of(), args).hasAny("--quick"));
+        var benchmark = new ReadmeBenchmark();
+        Arguments.parse(benchmark, args);
         benchmark.run(Objects.requireNonNull(Page.inCheckout(), "the working directory must be in the checkout"));
     }
 

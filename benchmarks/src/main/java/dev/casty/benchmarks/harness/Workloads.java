@@ -60,7 +60,7 @@ final class Workloads {
             if (peer.supports(workload)) {
                 var arguments = new ArrayList<>(List.of(workload.name(), peer.name()));
                 arguments.addAll(plan.timing().toArguments());
-                var name = workload.id() + "-" + Arguments.id(peer) + "-" + number;
+                var name = workload.id() + "-" + Ids.of(peer) + "-" + number;
                 forks.put(
                         peer,
                         new ForkedJvm(

@@ -6,7 +6,6 @@ import dev.casty.benchmarks.carts.CartNode;
 import dev.casty.benchmarks.carts.CartOptions;
 import dev.casty.benchmarks.fork.BackgroundLoad;
 import dev.casty.benchmarks.fork.Database;
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
 
 /** Starts and warms up each subject's service once, and then alternates between them. A failed subject drops out. */
 public final class HttpBenchmark {
@@ -68,7 +68,7 @@ public final class HttpBenchmark {
             return findings.appendTo(String.join("\n", tables), Audit.VERIFIED);
         } finally {
             running.values().forEach(HttpService::close);
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

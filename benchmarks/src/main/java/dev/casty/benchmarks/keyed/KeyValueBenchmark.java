@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Compares the CPU time of a write and a read of an actor per key with those of a map with a log. Each store has its own JVM
@@ -54,7 +55,7 @@ public final class KeyValueBenchmark {
             measure(stores, keys, "read", 2 * SECONDS);
         } finally {
             stores.values().forEach(RunningJvm::close);
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

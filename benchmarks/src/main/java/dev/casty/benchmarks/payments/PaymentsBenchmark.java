@@ -2,7 +2,6 @@ package dev.casty.benchmarks.payments;
 
 import dev.casty.benchmarks.fork.BackgroundLoad;
 import dev.casty.benchmarks.fork.Database;
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.subject.Findings;
 import dev.casty.benchmarks.subject.Subject;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Measures the payment service. Each {@link Variant} keeps one JVM for the whole run, and warms up once for each kind
@@ -64,7 +64,7 @@ public final class PaymentsBenchmark {
             return section.withDetails(tables.csv());
         } finally {
             running.forEach(Contestant::close);
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

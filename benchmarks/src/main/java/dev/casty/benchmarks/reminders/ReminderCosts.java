@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.reminders;
 
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.page.NumberFormats;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 
 /** Prints how late reminders fire and what pending reminders cost, measured over several interleaved forks. */
 public final class ReminderCosts {
@@ -45,7 +45,7 @@ public final class ReminderCosts {
                 System.out.println(new ReminderCosts(folder.resolve(carts)).atRest(carts));
             }
         } finally {
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

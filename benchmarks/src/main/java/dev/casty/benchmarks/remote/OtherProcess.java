@@ -20,6 +20,7 @@ final class OtherProcess implements AutoCloseable {
     OtherProcess(ServerKind server, String heap, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 ForkedJvm.tool("java"),
+                ForkedJvm.OPEN_UNSAFE,
                 "-Xmx" + heap,
                 "-cp",
                 System.getProperty("java.class.path"),

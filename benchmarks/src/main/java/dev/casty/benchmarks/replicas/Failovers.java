@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.replicas;
 
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Table;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 
 /** Measures failover time by repeating each kind of {@link NodeFailure} in dedicated clusters. */
 final class Failovers {
@@ -53,7 +53,7 @@ final class Failovers {
                     add(loss, trio.failOver());
                 }
             } finally {
-                Folders.delete(folder);
+                PathUtils.deleteDirectory(folder);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             fail(loss, e);

@@ -1,6 +1,5 @@
 package dev.casty.benchmarks.services;
 
-import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Runs each {@link ServiceSubject} in its own JVMs, and formats the results.
@@ -48,7 +48,7 @@ public record ServiceForks(Plan plan, Path disk) {
                             Plan.FULL.timeout().multipliedBy(3))
                     .run();
         } finally {
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

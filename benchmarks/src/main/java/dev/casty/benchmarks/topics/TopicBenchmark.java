@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Compares subscriptions with Pekko's {@code Topic}, which is the baseline. One emitter reaches 10,000 non-durable
@@ -41,7 +42,7 @@ public final class TopicBenchmark {
             results.forEach((title, result) -> table.row(row(title, result, baseline)));
             System.out.println(table + "\nEvery subscriber got every event, once and in order.");
         } finally {
-            Folders.delete(folder);
+            PathUtils.deleteDirectory(folder);
         }
     }
 

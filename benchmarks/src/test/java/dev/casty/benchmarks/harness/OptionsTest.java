@@ -49,7 +49,7 @@ class OptionsTest {
                 "--callers 0",
                 "--jvm -Xmx1g",
                 "--part carts --then --payment saga",
-                "--jvm all=-Xint --jvm all=-ea",
+                "--rounds 1 --rounds 2",
                 "--part carts --stored-ids 5",
                 "--part payments --subject pekko")) {
             assertThatThrownBy(() -> Options.read(each), each).isInstanceOf(IllegalArgumentException.class);
