@@ -14,15 +14,14 @@ import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.LocalRoute;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.ReadModelTables;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
 import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
-import dev.casty.postgres.journal.TableUpgrade;
+import dev.casty.postgres.migration.Scripts;
+import dev.casty.postgres.migration.TableUpgrade;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.storage.tenure.Tenure;
 import java.net.InetAddress;
@@ -39,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A journal in PostgreSQL 13 or newer, for one process or for the nodes of one cluster. It creates its tables when it
- * is first opened. Instances are immutable, so each setting returns a new journal.
+ * A journal in PostgreSQL 13 or newer, for one process or for the nodes of one cluster. It creates or upgrades its
+ * tables when it is opened. Instances are immutable, so each setting returns a new journal.
  *
  * <p>An open journal keeps two connections, or three in a cluster, and opens {@linkplain #readers more} while many
  * actors are being activated, and for queries, projections and backfills. {@link #maxConnections} bounds their sum.
@@ -161,7 +160,7 @@ public final class PostgresJournal implements SharedJournal {
 
     /**
      * Sets whether the journal creates and upgrades its tables, which it does by default. Otherwise it fails to open if
-     * they are missing or too old, and you apply {@link #script()} or the file in {@code db/casty-tables} yourself.
+     * they are missing or too old, and you apply {@link #script()} or the files in {@code db/casty-tables} yourself.
      */
     public PostgresJournal migrate(boolean automatically) {
         return new PostgresJournal(database, lease, automatically, readers, handsOver, maxConnections);
@@ -240,68 +239,74 @@ public final class PostgresJournal implements SharedJournal {
      * tables.
      */
     public String script() {
-        return new Schema(database.tables()).script();
+        return new Scripts(database.tables()).all();
     }
 
     /**
-     * Returns the DDL that creates the tables, or adds those that an earlier version lacks. It is idempotent.
-     * It never includes an {@linkplain #upgradeScriptTo upgrade} of the format of existing tables.
+     * Returns the idempotent DDL that creates the tables, or {@linkplain #upgradeScript upgrades} existing ones and adds
+     * {@code casty_state}.
      *
      * @param version 0 if there are no tables, 1 if {@code casty_version} doesn't list version 2, and otherwise its
      *     highest version
      * @throws IllegalArgumentException if there is no such version
      */
     public String script(int version) {
-        return new Schema(database.tables()).script(version);
+        return new Scripts(database.tables()).from(version);
     }
 
     /**
-     * Upgrades existing tables to version 3, and never further. It is short for {@link #upgradeTablesTo
-     * upgradeTablesTo(3)}.
+     * Upgrades tables of version 1, 2 or 3 to version 4, as opening the journal does unless {@link #migrate} is off.
+     * That setting has no effect on this method. <b>The upgrade can't be undone.</b>
      *
-     * @return false if the tables have version 3 or a later one, or don't exist
-     */
-    public boolean upgradeTables() {
-        return upgradeTablesTo(Schema.TAILS);
-    }
-
-    /**
-     * Upgrades existing tables to a version, including the versions before it. Version 3 makes commits cheaper. Version
-     * 4 stores the ids of {@code once} requests in a table, so that each lasts for its whole retention time and takes
-     * no memory. New tables have version 4 from the start. <b>This can't be undone, and releases of Casty that lack the
-     * version can't use the tables afterward.</b>
-     *
-     * <p>Processes of this release may run meanwhile, and switch to the new format by themselves. No data is rewritten.
-     * A process of an earlier release that has been silent for the {@link #lease} counts as stopped, and can neither
-     * read nor write if it resumes. The user must own the tables, and for version 4 be allowed to create one in their
-     * schema; {@link #migrate} has no effect on this method. The new table gets the grants of {@code casty_entry}.
+     * <p>No data is rewritten, and processes that support version 4 keep running. Any other process that has been silent
+     * for the {@link #lease} counts as stopped, and can neither read nor write if it resumes. The user must own the
+     * tables, and be allowed to create one in their schema. The new table gets the grants of {@code casty_entry}.
      *
      * <p>Blocks for up to a lease, plus 20 s if another session, such as a backup, holds a lock on the tables.
      *
-     * @param version 3 or 4
-     * @return false if the tables have this version or a later one, or don't exist
-     * @throws JournalException if a process of an earlier release is running, or the tables can't be changed. A retry
-     *     is safe
-     * @throws IllegalArgumentException if no upgrade leads to this version
+     * @return false if the tables have version 4 already, or don't exist
+     * @throws JournalException if a process that lacks version 4 is running, or the tables can't be changed. A retry is
+     *     safe
      */
-    public boolean upgradeTablesTo(int version) {
-        return TableUpgrade.run(database, TableFormat.ofUpgrade(version), lease);
-    }
-
-    /** Returns the DDL of {@link #upgradeTables}. It is short for {@link #upgradeScriptTo upgradeScriptTo(3)}. */
-    public String upgradeScript() {
-        return upgradeScriptTo(Schema.TAILS);
+    public boolean upgradeTables() {
+        return TableUpgrade.run(database, lease);
     }
 
     /**
-     * Returns the DDL of {@link #upgradeTablesTo}, for a migration tool or an administrator. It is idempotent.
-     * It fails if a process of an earlier release has used the tables within the last minute and has not shut down.
+     * Ensures that existing tables have at least this version. Like {@link #upgradeTables}, it leads to version 4.
      *
      * @param version 3 or 4
-     * @throws IllegalArgumentException if no upgrade leads to this version
+     * @throws IllegalArgumentException if it is neither
+     */
+    public boolean upgradeTablesTo(int version) {
+        requireUpgradeTarget(version);
+        return upgradeTables();
+    }
+
+    /**
+     * Returns the DDL of {@link #upgradeTables}, for a migration tool or an administrator. It is one atomic and
+     * idempotent statement. It fails without effect if a process that lacks version 4 has used the tables within the last
+     * minute and has not shut down, or if a backup or a long query holds a lock on them.
+     */
+    public String upgradeScript() {
+        return new Scripts(database.tables()).upgrade();
+    }
+
+    /**
+     * Returns {@link #upgradeScript}, which leads to version 4.
+     *
+     * @param version 3 or 4
+     * @throws IllegalArgumentException if it is neither
      */
     public String upgradeScriptTo(int version) {
-        return new Schema(database.tables()).upgrade(TableFormat.ofUpgrade(version));
+        requireUpgradeTarget(version);
+        return upgradeScript();
+    }
+
+    private static void requireUpgradeTarget(int version) {
+        if (version != 3 && version != 4) {
+            throw new IllegalArgumentException("the table version must be 3 or 4, but was " + version);
+        }
     }
 
     /**
@@ -314,7 +319,7 @@ public final class PostgresJournal implements SharedJournal {
      * @throws dev.casty.journal.JournalException if the database can't be read or written. A retry is safe
      */
     public long refreshStates() {
-        return StateRefresh.run(database, migrates);
+        return StateRefresh.run(database, migrates, lease);
     }
 
     /**
@@ -371,8 +376,8 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     private OpenOptions options() {
-        int version = new QueryableStates().areWanted() ? Schema.STATES : Schema.ACTORS;
-        return new OpenOptions(lease, version, migrates, readers, false, handsOver, maxConnections);
+        boolean needsStates = new QueryableStates().areWanted();
+        return new OpenOptions(lease, needsStates, migrates, readers, false, handsOver, maxConnections);
     }
 
     @Override

@@ -8,9 +8,9 @@ import dev.casty.postgres.budget.ConnectionQuota;
 import dev.casty.postgres.catalog.CatalogScript;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.migration.Migrator;
 import dev.casty.postgres.outbox.EnqueuingTarget;
 import dev.casty.postgres.outbox.EnqueuingTarget.Destination;
 import dev.casty.postgres.outbox.OutboxCensus.Count;
@@ -100,7 +100,7 @@ public final class PostgresOutbox implements AutoCloseable {
         var checks = DatabaseConnection.within(forChecks, connector::connect);
         var database = new DatabaseCheck(checks);
         var connection = connector.connect(first -> {
-            new Migrator(first).requireOutbox(journal.migrates());
+            new Migrator(first, journal.migrates()).requireOutbox();
             ReceiverIndex.createIfMissing(first, journal.migrates());
             database.identify(first);
         });

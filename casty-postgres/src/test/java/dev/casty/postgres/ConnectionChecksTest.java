@@ -14,7 +14,6 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
@@ -115,8 +114,8 @@ class ConnectionChecksTest {
             sql.run("REVOKE DELETE ON $.casty_actor FROM $; REVOKE INSERT, UPDATE, DELETE ON $.casty_version FROM $");
             var database = new Database(DataSources.of(user.url), new Tables(sql.schema(), "casty_"), Eventually.LIMIT);
 
-            try (var open = PostgresLog.open(
-                    database, new OpenOptions(Eventually.LIMIT, Schema.ACTORS, false, 1, false, false))) {
+            try (var open =
+                    PostgresLog.open(database, new OpenOptions(Eventually.LIMIT, false, false, 1, false, false))) {
                 append(open, "/a", 1, Kind.CHANGE, "one").join();
                 append(open, "/a", 2, Kind.SNAPSHOT, "whole").join();
 

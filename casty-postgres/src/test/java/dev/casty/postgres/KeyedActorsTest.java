@@ -122,7 +122,7 @@ class KeyedActorsTest {
 
     @Test
     void aProgramRunsWithoutTheKeyColumnAndARefreshFillsIt() {
-        sql.createTables(2);
+        sql.createTables(4);
         try (var system = ActorSystem.builder()
                 .journal(sql.journal().migrate(false))
                 .askTimeout(TIMEOUT)

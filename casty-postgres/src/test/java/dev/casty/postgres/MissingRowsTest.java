@@ -11,7 +11,6 @@ import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.query.GapLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state that has lost rows is refused or reported, and one that has only skipped sequence numbers is not refused. */
 class MissingRowsTest {
@@ -34,8 +33,8 @@ class MissingRowsTest {
         log.close();
     }
 
-    private OpenJournal open(TableFormat format) {
-        return sql.journal(format).timeout(Eventually.LIMIT).open();
+    private OpenJournal open() {
+        return sql.journal().timeout(Eventually.LIMIT).open();
     }
 
     /** Writes a large snapshot, and ten changes of which three fit into a row. */
@@ -60,16 +59,19 @@ class MissingRowsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aStateWithoutSomeOfItsRowsIsRefusedAndOthersAreNot(TableFormat format) {
-        try (var journal = open(format)) {
+    @ValueSource(booleans = {true, false})
+    void aStateWithoutSomeOfItsRowsIsRefusedAndOthersAreNot(boolean hasTails) {
+        try (var journal = open()) {
             List.of("/whole", "/newer", "/middle", "/all", "/actor", "/outdated")
                     .forEach(each -> fill(journal, each));
-            deleteRow("/newer", format.hasTails() ? 0 : 1);
+            if (!hasTails) {
+                sql.moveTailsIntoRows();
+            }
+            deleteRow("/newer", hasTails ? 0 : 1);
             deleteRow("/middle", 2);
             sql.run("DELETE FROM $.casty_entry WHERE key = '/all'; DELETE FROM $.casty_actor WHERE key = '/actor';"
                     + " UPDATE $.casty_actor SET sequence = 6 WHERE key = '/outdated'");
-            if (format.hasTails()) {
+            if (hasTails) {
                 sql.run("UPDATE $.casty_actor SET tail = NULL, tail_entries = NULL WHERE key = '/all'");
             }
 
@@ -86,7 +88,7 @@ class MissingRowsTest {
 
     @Test
     void aNullTailIsRefused() {
-        try (var journal = open(TableFormat.REQUESTS)) {
+        try (var journal = open()) {
             fill(journal, "/large");
             append(journal, "/small", 1, Kind.SNAPSHOT, "x").join();
             sql.run("UPDATE $.casty_actor SET tail = NULL");
@@ -98,7 +100,7 @@ class MissingRowsTest {
 
     @Test
     void aMissingMiddlePieceIsRefused() {
-        try (var journal = open(TableFormat.REQUESTS)) {
+        try (var journal = open()) {
             append(journal, "/a", 1, Kind.SNAPSHOT, "x".repeat(3_500_000)).join();
             sql.run("DELETE FROM $.casty_entry WHERE piece = 1");
 
@@ -107,10 +109,13 @@ class MissingRowsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aGapThatSkippedNumbersCouldExplainIsReportedOnce(TableFormat format) {
-        try (var journal = open(format)) {
+    @ValueSource(booleans = {true, false})
+    void aGapThatSkippedNumbersCouldExplainIsReportedOnce(boolean hasTails) {
+        try (var journal = open()) {
             fill(journal, "/a");
+            if (!hasTails) {
+                sql.moveTailsIntoRows();
+            }
             sql.run("UPDATE $.casty_actor SET sequence = sequence + 1");
 
             assertThat(journal.read("/a").entries()).hasSize(11);
@@ -121,9 +126,9 @@ class MissingRowsTest {
 
     @Test
     void aNumberMayBeSkippedAfterEachEntry() {
-        open(TableFormat.REQUESTS).close();
+        open().close();
         sql.run("UPDATE $.casty_writer SET session = 10 WHERE id = 0");
-        try (var journal = open(TableFormat.REQUESTS)) {
+        try (var journal = open()) {
             for (int sequence = 1; sequence < 20; sequence += 2) {
                 var kind = sequence == 1 ? Kind.SNAPSHOT : Kind.CHANGE;
                 append(journal, "/a", sequence, kind, "x".repeat(2_000)).join();
@@ -134,11 +139,11 @@ class MissingRowsTest {
         }
     }
 
-    /** Another process reads while the writer appends, takes snapshots, deletes, and has its tables upgraded. */
+    /** Another process reads while the writer appends, takes snapshots and deletes, also states without a tail. */
     @Test
     void aStateThatHasLostNothingIsNeverReported() {
         var random = new Random(1);
-        var tables = sql.journal(TableFormat.ENTRY_ROWS).timeout(Eventually.LIMIT);
+        var tables = sql.journal().timeout(Eventually.LIMIT);
         int rounds = Depth.scaled(90);
         var sequences = new long[6];
         try (var writer = tables.openShared();
@@ -146,7 +151,7 @@ class MissingRowsTest {
             writer.fence(1, 1).join();
             for (int round = 0; round < rounds; round++) {
                 if (round == rounds / 2) {
-                    assertThat(tables.upgradeTables()).isTrue();
+                    sql.moveTailsIntoRows();
                 }
                 var pending = new ArrayList<CompletableFuture<?>>();
                 for (int i = 0; i < 10; i++) {

@@ -8,7 +8,6 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.request.RequestKey;
 import dev.casty.postgres.journal.request.RequestLookup;
@@ -17,16 +16,16 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the query plans of statements on the journal's connections. */
 class PlansTest {
     @ParameterizedTest
-    @CsvSource({"ENTRY_ROWS, 5", "TAILS, 5", "TAILS, 2000", "REQUESTS, 5", "REQUESTS, 2000"})
-    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey(TableFormat format, int stateBytes) {
+    @ValueSource(ints = {5, 2000})
+    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey(int stateBytes) {
         var state = "x".repeat(stateBytes);
         var sql = new Sql();
-        try (var open = sql.journal(format).timeout(Eventually.LIMIT).open()) {
+        try (var open = sql.journal().timeout(Eventually.LIMIT).open()) {
             append(open, "/a", 1, Kind.SNAPSHOT, state).join();
             sql.run("ANALYZE $.casty_actor, $.casty_entry");
             sql.run("""

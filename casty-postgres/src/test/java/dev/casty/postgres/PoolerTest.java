@@ -9,7 +9,6 @@ import dev.casty.depth.PgBouncer;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.testkit.contract.AuthorityRule;
 import dev.casty.testkit.contract.JournalRule;
 import dev.casty.testkit.contract.SharedJournalRule;
@@ -80,24 +79,19 @@ class PoolerTest {
     }
 
     @Test
-    void theTablesCanBeUpgradedWhileTheJournalIsOpen() {
-        var journal = pooled.journal(TableFormat.ENTRY_ROWS);
-        try (var open = journal.open()) {
+    void olderTablesAreUpgradedAtStartup() {
+        direct.createTables(2);
+
+        try (var open = pooled.journal().open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
-
-            assertThat(journal.upgradeTables()).isTrue();
-
-            append(open, "/a", 2, Kind.CHANGE, "two").join();
-            assertThat(open.read("/a").entries()).hasSize(2);
+            assertThat(open.read("/a").entries()).hasSize(1);
         }
+        assertThat(direct.value("SELECT max(version) FROM $.casty_version")).isEqualTo("4");
     }
 
     @Test
-    void requestsAreStoredErasedAndExpiredAfterTheSwitchToVersion4() {
-        var journal = pooled.journal(TableFormat.TAILS);
-        try (var open = journal.open()) {
-            assertThat(journal.upgradeTablesTo(4)).isTrue();
-
+    void requestsAreStoredErasedAndExpired() {
+        try (var open = pooled.journal().open()) {
             Requests.answer(open, 1, Requests.row("/a", "one", "paid", 1000)).join();
             assertThat(Requests.reply(Requests.find(open, "/a", "one"))).isEqualTo("paid");
             Requests.of(open).erase("/a");

@@ -1,8 +1,6 @@
 package dev.casty.postgres;
 
 import dev.casty.cluster.authority.Authority;
-import dev.casty.depth.Slow;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.testkit.contract.AuthorityRule;
 import dev.casty.testkit.contract.JournalRule;
 import dev.casty.testkit.contract.SharedJournalRule;
@@ -21,20 +19,6 @@ class PostgresJournalRulesTest {
     @EnumSource
     void obeysTheRule(SharedJournalRule rule) {
         rule.check(TestDatabase.journal());
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    @Slow
-    void obeysTheRuleBeforeVersionThree(JournalRule rule) {
-        rule.check(new Sql().journal(TableFormat.ENTRY_ROWS));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    @Slow
-    void obeysTheRuleBeforeVersionThree(SharedJournalRule rule) {
-        rule.check(new Sql().journal(TableFormat.ENTRY_ROWS));
     }
 
     @ParameterizedTest

@@ -284,10 +284,9 @@ class QueryableStatesTest {
     }
 
     @Test
-    void versionOneTablesAreMigrated() {
+    void aMissingTableOfStatesIsCreatedOrNamed() {
         new Sql(TestDatabase.url(), schema).createTables(1);
-        assertThat(query("SELECT max(version) FROM " + schema + ".casty_version"))
-                .containsExactly("1");
+        journal.upgradeTables();
         var reader = "reader_" + schema;
         query("CREATE ROLE " + reader + " LOGIN PASSWORD 'x'; GRANT USAGE ON SCHEMA " + schema + " TO " + reader
                 + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO " + reader);
@@ -297,7 +296,7 @@ class QueryableStatesTest {
                             .schema(schema)
                             .open())
                     .isInstanceOf(JournalException.class)
-                    .hasMessageContaining("have version 1, and this program needs 2")
+                    .hasMessageContaining("casty_state\" doesn't exist")
                     .hasMessageContaining("PostgresJournal.script(1)");
         } finally {
             query("DROP OWNED BY " + reader + "; DROP ROLE " + reader);

@@ -9,9 +9,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scripts for the table versions can be repeated, and all ways to the newest format lead to the same tables. */
+/** The scripts for the table versions can be repeated, and all ways to the current version lead to the same tables. */
 class ScriptsTest {
+    private static final String NEW_TABLES = "beforeMigrate__casty_tables.sql";
+    private static final String UPGRADE = "afterMigrate__casty_upgrade.sql";
+
     private static final String CATALOG = """
         SELECT replace(replace(line, '"', ''), '$.', '') FROM pg_class c, LATERAL (
             SELECT concat_ws(' ', relname, (SELECT array_agg(o ORDER BY o) FROM unnest(reloptions) o), pg_get_indexdef(c.oid))
@@ -41,14 +46,45 @@ class ScriptsTest {
         assertThat(catalog(sql)).contains("3", "4").isEqualTo(catalog(upgraded));
     }
 
-    @Test
-    void theScriptForNewTablesNeverUpgradesExistingOnes() {
-        sql.createTables(2);
-        var before = catalog(sql);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theUpgradeLeadsToTheSameTablesAsTheFileOfEachVersion(int version) {
+        var stepwise = new Sql();
+        stepwise.createTables(4);
+        sql.createTables(version);
 
         sql.run(sql.journal().script());
 
+        assertThat(catalog(sql)).isEqualTo(catalog(stepwise));
+    }
+
+    @Test
+    void theFileForNewTablesLeavesExistingOnesAsTheyAre() throws IOException {
+        sql.createTables(2);
+        var before = catalog(sql);
+
+        sql.run("SET search_path = $;" + file(NEW_TABLES));
+
         assertThat(catalog(sql)).doesNotContain("3").isEqualTo(before);
+    }
+
+    @Test
+    void theUpgradeOfTablesFurtherDownTheSearchPathPutsTheNewOneBesideThem() throws IOException {
+        var stepwise = new Sql();
+        stepwise.createTables(4);
+        sql.createTables(2);
+
+        sql.run("CREATE SCHEMA $_first; SET search_path = $_first, $;" + file(UPGRADE) + "CREATE TABLE own ()");
+
+        assertThat(catalog(sql)).isEqualTo(catalog(stepwise));
+        assertThat(sql.run("SELECT tablename FROM pg_tables WHERE schemaname = '$_first'"))
+                .containsExactly("own");
+    }
+
+    private static String file(String name) throws IOException {
+        try (var file = requireNonNull(ScriptsTest.class.getResourceAsStream("/db/casty-tables/" + name))) {
+            return new String(file.readAllBytes(), UTF_8);
+        }
     }
 
     /** Returns the script as a migration tool runs it: without a schema in its names. */
@@ -93,14 +129,19 @@ class ScriptsTest {
 
     @Test
     void twoProcessesCanRunFlywaysCallbackAtOnceEvenIfTheyAreSerializable() throws IOException, SQLException {
-        try (var file =
-                requireNonNull(getClass().getResourceAsStream("/db/casty-tables/beforeMigrate__casty_tables.sql"))) {
-            runTwiceAtOnce("SERIALIZABLE", "SET search_path = $;" + new String(file.readAllBytes(), UTF_8));
-        }
+        runTwiceAtOnce("SERIALIZABLE", "SET search_path = $;" + file(NEW_TABLES));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"READ COMMITTED", "SERIALIZABLE"})
+    void twoProcessesCanUpgradeTheTablesAtOnce(String isolation) throws IOException, SQLException {
+        sql.createTables(2);
+
+        runTwiceAtOnce(isolation, "SET search_path = $;" + file(UPGRADE));
     }
 
     private void runTwiceAtOnce(String isolation, String script) throws SQLException {
-        sql.run("CREATE SCHEMA $");
+        sql.run("CREATE SCHEMA IF NOT EXISTS $");
         try (var first = sql.hold(script)) {
             var second = CompletableFuture.runAsync(() ->
                     sql.run("SET TRANSACTION ISOLATION LEVEL " + isolation + "; SET application_name = $;" + script));

@@ -1,16 +1,22 @@
 package dev.casty.postgres;
 
-import dev.casty.postgres.database.Schema;
-import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.database.SqlFiles;
 import dev.casty.postgres.database.Tables;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Runs an administrator's statements, each on a new connection. {@code $} stands for the schema. */
 record Sql(String url, String schema) {
+    private static final List<String> FILES = List.of(
+            "db/casty-postgres/V0.1__casty_actors.sql",
+            "db/casty-postgres/V0.2__casty_states.sql",
+            "db/casty-upgrade/casty_version_3.sql",
+            "db/casty-version-4/casty_version_4.sql");
+
     /** Uses a new schema name in the shared database. */
     Sql() {
         this(TestDatabase.url(), TestDatabase.schema());
@@ -20,22 +26,20 @@ record Sql(String url, String schema) {
         return PostgresJournal.at(url).schema(schema);
     }
 
-    /** Creates the tables as earlier releases do, in version 1 or 2. */
+    /** Creates tables of a version from 1 to 4, with the released file of each version. */
     void createTables(int version) {
-        var files = new Schema(new Tables(schema, "casty_"));
-        run("CREATE SCHEMA IF NOT EXISTS $;" + files.read("db/casty-postgres/V0.1__casty_actors.sql")
-                + files.steps(Schema.ACTORS, version));
+        var files = new SqlFiles(new Tables(schema, "casty_"));
+        run("CREATE SCHEMA IF NOT EXISTS $;"
+                + FILES.stream().limit(version).map(files::read).collect(Collectors.joining()));
     }
 
-    /** Returns the journal, whose tables will have the given format. */
-    PostgresJournal journal(TableFormat format) {
-        if (!format.hasRequests()) {
-            createTables(2);
-        }
-        if (format == TableFormat.TAILS) {
-            run(journal().upgradeScript());
-        }
-        return journal();
+    /** Leaves all entries in the table of entries, where an upgrade from version 1 or 2 finds them. */
+    void moveTailsIntoRows() {
+        run("""
+            INSERT INTO $.casty_entry SELECT key, sequence, 0, 1, tail_snapshot IS TRUE, tail_entries, tail
+            FROM $.casty_actor WHERE tail IS NOT NULL;
+            UPDATE $.casty_actor SET tail = NULL, tail_entries = NULL, tail_snapshot = NULL
+            """);
     }
 
     /** Returns the first column of the result, if there is one. */

@@ -18,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Opening a journal: migrations, privileges, the search path and connections. */
@@ -68,20 +70,25 @@ class StartupTest {
                 .hasMessageContaining("Automatic migration is turned off");
 
         sql.run("CREATE SCHEMA $");
-        for (var file : List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql")) {
+        for (var file :
+                List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql", "afterMigrate__casty_upgrade.sql")) {
             try (var script = PostgresJournal.class.getResourceAsStream("/db/casty-postgres/" + file)) {
                 sql.run("SET search_path = $;" + new String(script.readAllBytes(), StandardCharsets.UTF_8));
             }
         }
         write(journal);
 
-        assertThat(sql.run("SELECT version FROM $.casty_version")).containsExactlyInAnyOrder("1", "2");
+        assertThat(sql.run("SELECT version FROM $.casty_version")).containsExactlyInAnyOrder("1", "2", "3", "4");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Slow
-    void aMigrationThatWaitsForALockDoesNotBlockWriters() throws SQLException {
+    void aMigrationThatWaitsForALockDoesNotBlockWriters(boolean lacksOnlyStates) throws SQLException {
         sql.createTables(1);
+        if (lacksOnlyStates) {
+            sql.journal().upgradeTables();
+        }
 
         CompletableFuture<Void> start;
         try (var vacuum = sql.hold("LOCK TABLE $.casty_actor IN SHARE UPDATE EXCLUSIVE MODE")) {
@@ -94,7 +101,7 @@ class StartupTest {
             vacuum.rollback();
         }
         start.join();
-        assertThat(sql.value("SELECT max(version) FROM $.casty_version")).isEqualTo("2");
+        assertThat(sql.run("SELECT version FROM $.casty_version")).containsExactlyInAnyOrder("1", "2", "3", "4");
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.postgres.database.TableFormat;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rows that the journal writes, and its behavior next to an application's triggers. */
 class StorageTest {
@@ -31,41 +28,11 @@ class StorageTest {
     }
 
     @Test
-    void beforeVersionThreeSmallChangesShareOneRow() {
-        try (var open = sql.journal(TableFormat.ENTRY_ROWS).open()) {
-            append(open, "/a", 1, Kind.SNAPSHOT, "whole").join();
-            append(open, "/a", 2, Kind.CHANGE, "").join();
-            append(open, "/a", 3, Kind.CHANGE, "three").join();
-
-            assertThat(sql.value("SELECT count(*) FROM $.casty_entry")).isEqualTo("1");
-            assertThat(texts(open, "/a")).containsExactly("whole", "", "three");
-            assertThat(open.read("/a").entries())
-                    .extracting(each -> each.kind())
-                    .containsExactly(Kind.SNAPSHOT, Kind.CHANGE, Kind.CHANGE);
-        }
-    }
-
-    @Test
-    void beforeVersionThreeASmallSnapshotReusesTheLastRowAndDeletesTheOthers() {
-        try (var open = sql.journal(TableFormat.ENTRY_ROWS).open()) {
-            append(open, "/a", 1, Kind.CHANGE, "x".repeat(2000)).join();
-            append(open, "/a", 2, Kind.CHANGE, "two").join();
-            append(open, "/a", 3, Kind.SNAPSHOT, "whole").join();
-            append(open, "/a", 4, Kind.CHANGE, "four").join();
-
-            assertThat(sql.run("SELECT sequence FROM $.casty_entry")).containsExactly("2");
-            assertThat(texts(open, "/a")).containsExactly("whole", "four");
-            assertThat(open.read("/a").entries().getFirst().kind()).isEqualTo(Kind.SNAPSHOT);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
     @Slow
-    void entriesOfAnySizeKeepTheirOrderHoweverTheyAreBatched(TableFormat format) {
+    void entriesOfAnySizeKeepTheirOrderHoweverTheyAreBatched() {
         var random = new Random(1);
         var expected = new ArrayList<String>();
-        try (var open = sql.journal(format).open()) {
+        try (var open = sql.journal().open()) {
             for (int i = 1; i <= 200; i++) {
                 expected.add(i + "x".repeat(i == 100 ? 1 << 20 : random.nextInt(5) == 0 ? random.nextInt(1500) : 0));
                 var both = CompletableFuture.allOf(

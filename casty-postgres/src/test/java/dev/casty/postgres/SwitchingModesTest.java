@@ -150,7 +150,7 @@ class SwitchingModesTest {
             Eventually.holds(() ->
                     assertThat(SaverRef.of(system, 7).ask(new Saver.Read())).isEqualTo(5));
         });
-        // Earlier releases wake only the rows without a range in a single process, and only the others in a cluster.
+        // The range of a row follows from the layout of its key, whichever mode has created it.
         assertThat(sql.run("SELECT key || ' ' || coalesce(range, -1) FROM $.casty_actor WHERE key LIKE '%saver-7'"))
                 .containsExactly(prefix + "7 " + (startsClustered ? SharedJournal.rangeOf(prefix + 7) : -1));
 

@@ -9,7 +9,6 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
@@ -33,7 +32,7 @@ class TableVersionsTest {
     private OpenJournal openWithoutStates() {
         return PostgresLog.open(
                 new Database(DataSources.of(TestDatabase.url()), new Tables(schema, "casty_"), TIMEOUT),
-                new OpenOptions(TIMEOUT, Schema.ACTORS, true, 1, false, false));
+                new OpenOptions(TIMEOUT, false, true, 1, false, false));
     }
 
     /** Returns the first value of a statement's result; {@code $} stands for the schema. */
@@ -63,7 +62,7 @@ class TableVersionsTest {
     }
 
     @Test
-    void tablesAreNotMigratedUntilAProgramNeedsTheNewVersion() {
+    void theTableOfStatesIsNotCreatedUntilAProgramNeedsIt() {
         try (var open = openWithoutStates()) {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
             Ledger.append(open, "/a", 2, Kind.DELETION, "").join();
@@ -73,16 +72,6 @@ class TableVersionsTest {
         fillCart();
         assertThat(versions()).isEqualTo("1 2 3 4");
         assertThat(sql("SELECT state->'items'->>'tea' FROM $.casty_state")).isEqualTo("1");
-    }
-
-    @Test
-    void existingTablesAreNeverUpgradedImplicitly() {
-        new Sql(TestDatabase.url(), schema).createTables(1);
-        fillCart();
-        journal.refreshStates();
-        sql(journal.script(2) + journal.script(3) + journal.script(4) + "SELECT 1");
-
-        assertThat(versions()).isEqualTo("1 2");
     }
 
     @Test

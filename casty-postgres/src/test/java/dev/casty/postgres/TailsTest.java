@@ -3,13 +3,13 @@ package dev.casty.postgres;
 import static dev.casty.postgres.Ledger.append;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.postgres.database.TableFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -116,20 +116,19 @@ class TailsTest {
     }
 
     @Test
-    void aCachedStatementForTailsAloneFailsInAnotherFormat() {
-        sql.journal(TableFormat.TAILS);
+    void aCachedStatementForTailsAloneFailsInAnotherTableVersion() {
         var statements = new CopyOnWriteArrayList<String>();
         try (var open = openRecording(statements)) {
             for (int i = 1; i < 10; i++) {
                 append(open, "/a", i, Kind.CHANGE, "x").join();
             }
-            assertThat(sql.journal().upgradeTablesTo(4)).isTrue();
+            sql.run("ALTER TABLE $.casty_entry RENAME piece_total TO later; INSERT INTO $.casty_version VALUES (5)");
             statements.clear();
 
-            append(open, "/a", 10, Kind.CHANGE, "x").join();
+            assertThatThrownBy(append(open, "/a", 10, Kind.CHANGE, "x")::join).hasMessageContaining("have version 5");
 
-            assertThat(statements).containsExactly("tails", "tails");
-            assertThat(entries(open, "/a")).hasSize(10);
+            assertThat(statements).containsExactly("tails");
+            assertThat(sql.value("SELECT sequence FROM $.casty_actor")).isEqualTo("9");
         }
     }
 
@@ -163,17 +162,17 @@ class TailsTest {
 
     /** Writes with a claim take the fast path, or the general one after a refusal. Those without have a third. */
     @Test
-    void randomEntriesAreReadBackWhicheverStatementAndFormatHasWrittenThem() {
+    void randomEntriesAreReadBackWhicheverStatementHasWrittenThem() {
         var random = new Random(1);
         int rounds = Depth.scaled(60);
-        var journal = sql.journal(TableFormat.ENTRY_ROWS).timeout(Eventually.LIMIT);
+        var journal = sql.journal().timeout(Eventually.LIMIT);
         var models =
                 IntStream.range(0, 8).mapToObj(each -> new Model("key-" + each)).toList();
         try (var node = journal.openShared()) {
             node.fence(CLAIM.range(), CLAIM.token()).join();
             for (int round = 0; round < rounds; round++) {
                 if (round == rounds / 6) {
-                    assertThat(journal.upgradeTables()).isTrue();
+                    sql.moveTailsIntoRows();
                 }
                 if (random.nextInt(3) == 0) {
                     var unused = write(node, true, "out-of-sequence", 2, Kind.CHANGE, "");

@@ -164,11 +164,10 @@ record CastyProperties(
      * @param url JDBC URL of the database, including the user and password. By default, the application's DataSource is
      *     used.
      * @param schema Schema that contains Casty's tables. Defaults to the first schema in the user's search path.
-     * @param migrate Whether Casty creates the tables that it needs. Disable this if Flyway or Liquibase does so.
-     * @param upgradeTables Whether to switch tables of an earlier release to version 3 at startup, which makes
-     *     commits cheaper and rules out a rollback to that release.
-     * @param upgradeTablesTo Table version to which existing tables are switched at startup: 3, or 4 for a table of
-     *     request ids. This rules out a rollback to a release without that version.
+     * @param migrate Whether Casty creates and upgrades the tables that it needs. Disable this if Flyway or Liquibase
+     *     does so.
+     * @param upgradeTables Whether to upgrade older tables to version 4 at startup although migrate is disabled.
+     * @param upgradeTablesTo The same as upgrade-tables, given as the lowest table version: 3 or 4.
      * @param handover Whether a new instance may start while the old one is still running, and take over through the
      *     database. Both need this setting. It has no effect in a cluster.
      * @param maxConnections Maximum number of connections that the journal and the outbox open to the database. Not

@@ -1,13 +1,10 @@
 package dev.casty.spring;
 
 import dev.casty.journal.Journal;
-import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.spring.database.JournalDataSource;
 import dev.casty.spring.lifecycle.TrainingRun;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -31,8 +28,6 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBooleanProperty("casty.postgres.enabled")
 @EnableConfigurationProperties(CastyProperties.class)
 public final class PostgresAutoConfiguration {
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresAutoConfiguration.class);
-
     PostgresAutoConfiguration() {}
 
     @Bean
@@ -59,12 +54,8 @@ public final class PostgresAutoConfiguration {
         var configured = (schema == null ? journal : journal.schema(schema))
                 .migrate(settings.migrate())
                 .handover(settings.handover());
-        if (settings.upgradeTables() && !TrainingRun.isActive()) {
-            upgradeTables(configured::upgradeTables, "upgrade-tables is true");
-        }
-        var version = settings.upgradeTablesTo();
-        if (version != null && !TrainingRun.isActive()) {
-            upgradeTables(() -> configured.upgradeTablesTo(version), "upgrade-tables-to is " + version);
+        if (!settings.migrate() && !TrainingRun.isActive()) {
+            upgradeOnRequest(configured, settings);
         }
         return configured;
     }
@@ -83,16 +74,12 @@ public final class PostgresAutoConfiguration {
         return checked.explaining(() -> PostgresJournal.at(url));
     }
 
-    /** The application works on the old tables too, so a running backup or an old instance must not keep it down. */
-    private static void upgradeTables(Runnable upgrade, String setting) {
-        try {
-            upgrade.run();
-        } catch (JournalException e) {
-            LOG.warn(
-                    "casty.postgres.{}, but {}. The application starts on the tables as they are,"
-                            + " and the next startup tries again",
-                    setting,
-                    e.getMessage());
+    private static void upgradeOnRequest(PostgresJournal journal, CastyProperties.Postgres settings) {
+        var version = settings.upgradeTablesTo();
+        if (version != null) {
+            journal.upgradeTablesTo(version);
+        } else if (settings.upgradeTables()) {
+            journal.upgradeTables();
         }
     }
 }

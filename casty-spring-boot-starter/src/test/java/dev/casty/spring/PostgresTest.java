@@ -20,12 +20,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.env.RandomValuePropertySource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The journal in the database of the application's connection pool. */
@@ -154,10 +153,11 @@ class PostgresTest {
                 });
     }
 
-    /** Creates the tables as Flyway does from {@code db/casty-postgres}. */
+    /** Creates tables of version 2. */
     private static void createOldTables(String schema) throws SQLException {
         execute("CREATE SCHEMA " + schema + "; SET search_path = " + schema + ";"
-                + shipped("casty-postgres/V0.1__casty_actors.sql") + shipped("casty-postgres/V0.2__casty_states.sql"));
+                + shipped("casty-postgres/V0.1__casty_actors.sql") + shipped("casty-postgres/V0.2__casty_states.sql")
+                + shipped("casty-events/R__casty_events.sql"));
     }
 
     private static String shipped(String file) {
@@ -169,53 +169,53 @@ class PostgresTest {
     }
 
     private static boolean areUpgraded(String schema) throws SQLException {
-        return haveVersion(schema, 3);
-    }
-
-    private static boolean haveVersion(String schema, int version) throws SQLException {
         try (var connection = DriverManager.getConnection(server.url());
                 var statement = connection.createStatement();
-                var rows =
-                        statement.executeQuery("SELECT FROM " + schema + ".casty_version WHERE version = " + version)) {
+                var rows = statement.executeQuery("SELECT FROM " + schema + ".casty_version WHERE version = 4")) {
             return rows.next();
         }
     }
 
     @Test
-    void oldTablesAreUpgradedOnlyOnRequest() throws SQLException {
+    void olderTablesAreUpgradedAtStartup() throws SQLException {
         createOldTables("old");
-        var application = contexts.withPropertyValues("casty.postgres.schema=old");
 
-        application.run(context -> assertThat(context).hasNotFailed());
-        assertThat(areUpgraded("old")).isFalse();
-
-        application
-                .withPropertyValues("casty.postgres.upgrade-tables=true")
+        contexts.withPropertyValues("casty.postgres.schema=old")
                 .run(context -> assertThat(context).hasNotFailed());
+
         assertThat(areUpgraded("old")).isTrue();
-        assertThat(haveVersion("old", 4)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"asked, upgrade-tables=true", "asked_3, upgrade-tables-to=3", "asked_4, upgrade-tables-to=4"})
+    void withoutAutomaticMigrationOlderTablesAreUpgradedOnlyOnRequest(String schema, String request)
+            throws SQLException {
+        createOldTables(schema);
+        var application =
+                contexts.withPropertyValues("casty.postgres.schema=" + schema, "casty.postgres.migrate=false");
+
+        application.run(
+                context -> assertThat(context).getFailure().hasStackTraceContaining("casty-journal upgrade-tables"));
+        assertThat(areUpgraded(schema)).isFalse();
 
         application
-                .withPropertyValues("casty.postgres.upgrade-tables-to=4")
+                .withPropertyValues("casty.postgres." + request)
                 .run(context -> assertThat(context).hasNotFailed());
-        assertThat(haveVersion("old", 4)).isTrue();
+        assertThat(areUpgraded(schema)).isTrue();
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void theApplicationStartsAlthoughTheUpgradeIsRefused(CapturedOutput output) throws SQLException {
+    void theApplicationDoesNotStartIfTheUpgradeIsRefused() throws SQLException {
         createOldTables("managed");
-        execute("SET search_path = managed;" + shipped("casty-events/R__casty_events.sql"));
         execute("CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA managed TO app;"
                 + " GRANT ALL ON ALL TABLES IN SCHEMA managed TO app");
 
         contexts.withPropertyValues(
                         "casty.postgres.url=" + server.url().replaceFirst("user=[^&]*", "user=app"),
-                        "casty.postgres.schema=managed",
-                        "casty.postgres.upgrade-tables=true")
-                .run(context -> assertThat(context).hasSingleBean(ActorSystem.class));
+                        "casty.postgres.schema=managed")
+                .run(context ->
+                        assertThat(context).getFailure().hasStackTraceContaining("casty-journal upgrade-tables"));
 
-        assertThat(output).contains("casty.postgres.upgrade-tables is true, but", "this user may not change them");
         assertThat(areUpgraded("managed")).isFalse();
     }
 

@@ -4,9 +4,6 @@ import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.postgres.PostgresJournal;
-import dev.casty.postgres.database.Schema;
-import dev.casty.postgres.database.TableFormat;
-import dev.casty.postgres.database.Tables;
 import dev.casty.runtime.storage.journal.CallbackReceipt;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
@@ -21,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures what a change costs the database: rows, transactions, statements and CPU time. It drives the journal of one
- * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES ENTRY_ROWS|TAILS|REQUESTS}.
+ * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES}.
  */
 final class CommitCost {
     private static final int SHARDS = 85;
@@ -55,22 +52,9 @@ final class CommitCost {
     public static void main(String[] arguments) {
         try (var server = PostgresServer.start("fsync=on", "autovacuum=off")) {
             var sql = new Sql(server.url(), "cost");
-            createTables(sql, TableFormat.valueOf(arguments[2]));
+            sql.journal().open().close();
             new CommitCost(sql, Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1])).run();
         }
-    }
-
-    /** An older format is created as the release that introduced it does. */
-    private static void createTables(Sql sql, TableFormat format) {
-        if (!format.hasRequests()) {
-            var files = new Schema(new Tables(sql.schema(), "casty_"));
-            sql.run("CREATE SCHEMA $;" + files.read("db/casty-postgres/V0.1__casty_actors.sql")
-                    + files.steps(Schema.ACTORS, Schema.STATES));
-        }
-        if (format == TableFormat.TAILS) {
-            sql.run(sql.journal().upgradeScript());
-        }
-        sql.journal().open().close();
     }
 
     private void run() {

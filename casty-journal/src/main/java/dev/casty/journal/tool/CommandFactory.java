@@ -85,7 +85,7 @@ record CommandFactory(List<StateForm> forms, Progress progress) {
             case "restore" -> restore(in);
             case "rescue" -> rescue(in);
             case "rename-cluster" -> new RenameClusterCommand(database(in), in.get(1), in.get(2));
-            case "upgrade-tables" -> new UpgradeTablesCommand(database(in), in.has("--version-4") ? 4 : 3, in.has(YES));
+            case "upgrade-tables" -> new UpgradeTablesCommand(database(in), in.has(YES));
             case String name -> throw new IllegalStateException("the command " + name + " has no implementation");
         };
     }

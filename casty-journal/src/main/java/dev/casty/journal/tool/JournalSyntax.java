@@ -89,9 +89,9 @@ final class JournalSyntax {
         Specs.operand(rename, "FROM", "The cluster id that the tables record.");
         Specs.operand(rename, "TO", "The new cluster id.");
 
-        add("upgrade-tables", "Switches the tables to version 3. The URL's user must own them.", "URL")
+        add("upgrade-tables", "Upgrades the tables to version 4. The URL's user must own them.", "URL")
                 .addOption(flag("--yes", "Confirms the upgrade, which can't be undone."))
-                .addOption(flag("--version-4", "Switches them to version 4, which has a table for request ids."));
+                .addOption(flag("--version-4", "Changes nothing, because every upgrade leads to version 4."));
     }
 
     private void addHelp() {

@@ -132,19 +132,15 @@ class RequestTableTest {
     }
 
     @Test
-    void theIdsSurviveCopiesIntoAClustersTablesOfBothVersionsAndBack() throws SQLException {
+    void theIdsSurviveCopiesIntoAClustersTablesAndBack() throws SQLException {
         var current = TestServer.url();
-        var old = TestServer.url();
         var files = directory.resolve("files");
-        UpgradeTablesTest.createOldTables(old);
 
         run("copy", url, current, "--cluster");
-        run("copy", current, old);
         run("copy", current, files, "--alone");
 
         assertThat(sql(current, "SELECT count(*) FROM casty_request")).isEqualTo("6");
         assertThatAllIdsAreKnown(startNode(current));
-        assertThatAllIdsAreKnown(startNode(old));
         assertThatAllIdsAreKnown(start(FileJournal.at(files)));
     }
 

@@ -11,11 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code upgrade-tables}, and the other commands on tables of both formats. */
+/** The command {@code upgrade-tables}, and the other commands on older tables. */
 @Slow
 class UpgradeTablesTest {
     @TempDir
@@ -27,7 +28,7 @@ class UpgradeTablesTest {
         return Run.of(directory, arguments);
     }
 
-    static void createOldTables(String url) throws SQLException {
+    private static void createOldTables(String url) throws SQLException {
         var script = shipped("V0.1__casty_actors.sql") + shipped("V0.2__casty_states.sql");
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
@@ -54,28 +55,32 @@ class UpgradeTablesTest {
         assertThat(run("upgrade-tables", url, "--yes").err()).contains("has no journal tables");
         createOldTables(url);
 
-        assertThat(run("upgrade-tables", url).err()).contains("rules out a rollback", "Add --yes");
+        assertThat(run("upgrade-tables", url).err()).contains("can't be undone", "Add --yes");
         assertThat(run("upgrade-tables", url, "--yes").out()).contains("the tables were upgraded");
-        assertThat(run("upgrade-tables", url, "--yes").out()).contains("have version 3 already", "--version-4");
-        assertThat(run("upgrade-tables", url, "--yes", "--version-4").out()).contains("the tables were upgraded");
         assertThat(run("upgrade-tables", url, "--yes", "--version-4").out()).contains("have version 4 already");
     }
 
     @Test
-    void aStateFromBothSidesOfTheUpgradeIsCopiedWholeIntoOldTables() throws SQLException {
-        var copy = TestServer.url();
-        createOldTables(url);
-        createOldTables(copy);
-        try (var system = ActorSystem.builder().journal(TestServer.journal(url)).build()) {
+    void otherCommandsRefuseOlderTablesAndNameTheUpgrade() throws SQLException {
+        var current = TestServer.url();
+        try (var system =
+                ActorSystem.builder().journal(TestServer.journal(current)).build()) {
             put(system, "tea");
-            assertThat(run("upgrade-tables", url, "--yes").out()).contains("the tables were upgraded");
-            put(system, "milk");
         }
+        createOldTables(url);
 
-        run("copy", url, copy);
+        var runs = List.of(
+                run("list", url),
+                run("verify", url),
+                run("show", url, "/parcel"),
+                run("delete", url, "/parcel", "--yes"),
+                run("copy", url, TestServer.url()),
+                run("copy", current, url));
 
-        assertThat(run("show", url, "/parcel", "--full").out()).contains("tea", "milk");
-        assertThat(run("show", copy, "/parcel", "--full").out()).contains("tea", "milk");
-        assertThat(run("upgrade-tables", copy, "--yes").out()).contains("the tables were upgraded");
+        assertThat(runs)
+                .allSatisfy(each -> assertThat(each.err()).contains("have version 2", "casty-journal upgrade-tables"));
+        assertThat(run("upgrade-tables", url, "--yes").out()).contains("the tables were upgraded");
+        run("copy", current, url);
+        assertThat(run("show", url, "/parcel", "--full").out()).contains("tea");
     }
 }

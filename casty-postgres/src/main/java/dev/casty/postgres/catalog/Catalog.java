@@ -8,13 +8,13 @@ import dev.casty.postgres.catalog.RepairLoop.Outcome;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.LongTransactions;
-import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.ReadModelTables;
-import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SchemaLock;
 import dev.casty.postgres.database.ServerTimeouts;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.database.ViewTable;
+import dev.casty.postgres.migration.Scripts;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class Catalog implements AutoCloseable {
     private static final String MIGRATION_IS_OFF = "automatic migration is turned off";
     private static final String RUN_SCRIPT = ". Run the statements of PostgresJournal.readModelScript()";
 
-    /** Detects a table that was truncated, or recreated by an earlier release. */
+    /** Detects a table that was truncated, or dropped and recreated. */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String IF_EMPTIED = """
          AND stale_since IS DISTINCT FROM '-infinity' AND NOT EXISTS (SELECT FROM %s) AND EXISTS (
@@ -120,10 +120,13 @@ public final class Catalog implements AutoCloseable {
     }
 
     private List<CatalogItem> items(Tables tables) {
-        var schema = new Schema(tables);
+        var scripts = new Scripts(tables);
         var items = new ArrayList<>(CatalogScript.readModelItems(models, tables));
-        items.addAll(ShippedItems.indexes(schema.steps(0, Schema.STATES), tables, any -> Need.WANTED));
-        items.addAll(ShippedItems.indexes(schema.read(Schema.OUTBOX), tables, any -> Need.OPTIONAL));
+        items.addAll(ShippedItems.indexes(
+                scripts.read(Scripts.ACTORS) + scripts.upgrade() + scripts.read(Scripts.STATES),
+                tables,
+                any -> Need.WANTED));
+        items.addAll(ShippedItems.indexes(scripts.read(Scripts.OUTBOX), tables, any -> Need.OPTIONAL));
         return items;
     }
 
@@ -184,8 +187,8 @@ public final class Catalog implements AutoCloseable {
         }
         boolean mustWait = isRequired && item.kind() == Kind.TABLE;
         try {
-            new Migrator(connection)
-                    .withRetries(mustWait ? Migrator.MAX_WAIT : isStarting ? STARTUP_WAIT : Duration.ZERO, () -> {
+            SchemaLock.withRetries(
+                    connection, mustWait ? SchemaLock.MAX_WAIT : isStarting ? STARTUP_WAIT : Duration.ZERO, () -> {
                         if (item.kind() != Kind.TABLE) {
                             blockers.requireNone(connection, item.relation());
                         }

@@ -1,6 +1,6 @@
 package dev.casty.postgres.catalog;
 
-import static dev.casty.postgres.database.Schema.literal;
+import static dev.casty.postgres.database.SqlFiles.literal;
 
 import java.util.List;
 
@@ -28,7 +28,7 @@ record CatalogItem(
         REQUIRED,
         /** Its absence is a health warning. */
         WANTED,
-        /** The tables of an earlier release may lack it, so the code that uses it reports its absence. */
+        /** Existing tables may lack it. The code that uses it reports its absence. */
         OPTIONAL
     }
 

@@ -1,12 +1,13 @@
 package dev.casty.postgres.catalog;
 
-import static dev.casty.postgres.database.Schema.literal;
+import static dev.casty.postgres.database.SqlFiles.literal;
 
 import dev.casty.postgres.catalog.CatalogItem.Kind;
 import dev.casty.postgres.catalog.CatalogItem.Need;
 import dev.casty.postgres.database.ReadModelTables;
-import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlFiles;
 import dev.casty.postgres.database.Tables;
+import dev.casty.postgres.migration.Scripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -78,7 +79,7 @@ public final class CatalogScript {
 
     /** Returns the script for the outbox table. */
     public static String outbox(Tables tables) {
-        return of(ShippedItems.of(Schema.OUTBOX, tables, any -> Need.OPTIONAL), tables);
+        return of(ShippedItems.of(Scripts.OUTBOX, tables, any -> Need.OPTIONAL), tables);
     }
 
     /** Returns the items in the order in which they must be created. */
@@ -97,7 +98,7 @@ public final class CatalogScript {
         if (items.isEmpty()) {
             return "";
         }
-        return Schema.block(SCRIPT.formatted(
+        return SqlFiles.block(SCRIPT.formatted(
                 tables.schema().isEmpty() ? "current_schema()" : literal(tables.schema()),
                 items.stream().map(CatalogScript::lock).collect(Collectors.joining()),
                 items.stream().map(CatalogScript::create).collect(Collectors.joining())));

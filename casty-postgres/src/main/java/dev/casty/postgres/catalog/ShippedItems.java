@@ -1,7 +1,7 @@
 package dev.casty.postgres.catalog;
 
 import dev.casty.postgres.catalog.CatalogItem.Need;
-import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlFiles;
 import dev.casty.postgres.database.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ShippedItems {
 
     /** Returns the items of a repeatable file. {@code need} is given the quoted name of a table. */
     static List<CatalogItem> of(String file, Tables tables, Function<String, Need> need) {
-        var sql = new Schema(tables).read(file);
+        var sql = new SqlFiles(tables).read(file);
         var indexes = indexes(sql, tables, need);
         var items = new ArrayList<CatalogItem>();
         for (var found : TABLE.matcher(sql).results().toList()) {

@@ -1,6 +1,6 @@
 package dev.casty.postgres.catalog;
 
-import static dev.casty.postgres.database.Schema.literal;
+import static dev.casty.postgres.database.SqlFiles.literal;
 
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.database.ViewTable;

@@ -1,6 +1,6 @@
 package dev.casty.postgres.catalog;
 
-import static dev.casty.postgres.database.Schema.literal;
+import static dev.casty.postgres.database.SqlFiles.literal;
 
 import dev.casty.postgres.catalog.CatalogItem.Kind;
 import dev.casty.postgres.catalog.CatalogItem.Need;

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  * The only source of {@link DatabaseConnection}s, and the one place that checks them. Thread-safe.
  *
  * <p>A data source may lead to another server each time, so every new connection must prove that it leads to a primary,
- * to the same tables as the first connection, and that its user has the privileges of the {@link Purpose}. Behind a
- * pooler the server may change with every transaction, so each transaction repeats the first two checks. The session
- * settings need no check, because {@link TransactionStart} sets them.
+ * to the same tables as the first connection, that these have the current version, and that its user has the privileges
+ * of the {@link Purpose}. Behind a pooler the server may change with every transaction, so each transaction repeats the
+ * first two checks. The session settings need no check, because {@link TransactionStart} sets them.
  *
  * <p>The first connection resolves the schema, and every later one terminates the backends of the connections that were
  * abandoned before it.
@@ -33,7 +33,7 @@ public final class Connector {
     private static final long MIN_CONNECT_MILLIS = 35_000;
 
     /** The minimum timeout of a statement that may have to wait for another process's migration. */
-    public static final Duration MIGRATION_TIMEOUT = Migrator.MAX_WAIT.plusSeconds(10);
+    public static final Duration MIGRATION_TIMEOUT = SchemaLock.MAX_WAIT.plusSeconds(10);
 
     private static final String IS_PRIMARY = "NOT pg_is_in_recovery()";
 
@@ -41,7 +41,6 @@ public final class Connector {
     private final Purpose purpose;
     private final PrivilegeCheck privileges;
     private final Step extraCheck;
-    private final RequestTableWatch requestTable = new RequestTableWatch();
     private final Set<Backend> abandoned = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Tables resolved;
     private volatile @Nullable TableIdentity identity;
@@ -135,8 +134,7 @@ public final class Connector {
             }
             terminateAbandoned(connection);
             migrate(connection, migration);
-            connection.use(requestTable);
-            connection.use(TableFormat.read(connection));
+            TableVersion.requireCurrent(connection);
             privileges.verify(connection);
             if (known == null) {
                 identity = TableIdentity.read(connection).orElse(null);

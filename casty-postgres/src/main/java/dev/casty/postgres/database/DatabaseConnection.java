@@ -36,8 +36,6 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
     private final SequencedMap<String, PreparedStatement> standalone = new LinkedHashMap<>(16, 0.75f, true);
     private final SequencedMap<String, PreparedStatement> transactional = new LinkedHashMap<>(16, 0.75f, true);
     private Tables tables;
-    private TableFormat format = TableFormat.REQUESTS;
-    private RequestTableWatch requestTable = new RequestTableWatch();
     private Duration timeout;
     private Backend backend = new Backend(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0, "epoch");
     private boolean cachesPlans = true;
@@ -141,29 +139,6 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
 
     void use(Tables resolved) {
         tables = resolved;
-    }
-
-    void use(TableFormat current) {
-        format = current;
-        requestTable.saw(current);
-    }
-
-    void use(RequestTableWatch watch) {
-        requestTable = watch;
-    }
-
-    /** Returns what all connections of this one's connector have seen of the table of requests. */
-    public RequestTableWatch requestTable() {
-        return requestTable;
-    }
-
-    /** Returns the format that the tables had when this connection last looked. See {@link TableFormat#run}. */
-    public TableFormat format() {
-        return format;
-    }
-
-    boolean isInTransaction() {
-        return isInTransaction;
     }
 
     boolean cachesPlans() {

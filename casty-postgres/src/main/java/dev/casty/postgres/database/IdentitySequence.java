@@ -84,7 +84,7 @@ public record IdentitySequence(String table, String column, String highest, Stri
                 INCARNATION,
                 row -> "pg_postmaster_start_time() = '"
                         + row.getObject(1, OffsetDateTime.class).toInstant() + "' AND pg_relation_filepath("
-                        + row.getLong(2) + "::oid) = " + Schema.literal(row.getString(3)),
+                        + row.getLong(2) + "::oid) = " + SqlFiles.literal(row.getString(3)),
                 tables.name(table),
                 column,
                 tables.name("version"));

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class PrivilegeCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PrivilegeCheck.class);
 
-    /** Skips tables that don't exist, which the {@link Migrator} reports. A grant on single columns counts. */
+    /** Skips tables that don't exist, which the migration reports. A grant on single columns counts. */
     private static final String MISSING = """
         SELECT g.place, quote_ident(current_user)
         FROM unnest(?::text[], ?::text[]) WITH ORDINALITY AS g (name, privilege, place)
@@ -33,13 +33,13 @@ final class PrivilegeCheck {
         WHERE nspname = ?::name AND NOT has_schema_privilege(oid, 'USAGE')
         """;
 
-    private final List<Need> allNeeds;
+    private final List<Need> needs;
     private final Set<Need> logged = ConcurrentHashMap.newKeySet();
 
     private record Missing(Need need, String user) {}
 
     PrivilegeCheck(Purpose purpose) {
-        allNeeds = purpose.needs();
+        needs = purpose.needs();
     }
 
     /** Fails if the schema exists and the user may not access it. */
@@ -55,11 +55,6 @@ final class PrivilegeCheck {
     /** Fails if a required privilege is missing, and logs each other missing privilege once. */
     void verify(DatabaseConnection connection) throws SQLException {
         var tables = connection.tables();
-        // Before version 4, a table of that name is left over from a restore, or is not Casty's.
-        var needs = allNeeds.stream()
-                .filter(each ->
-                        connection.format().hasRequests() || !each.table().equals("request"))
-                .toList();
         var missing = connection.query(
                 MISSING,
                 row -> new Missing(needs.get(row.getInt(1) - 1), row.getString(2)),

@@ -8,14 +8,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the schema of a journal that has none configured: the first schema of the search path.
  *
- * <p>Earlier versions used the tables of any schema on the path, and some installations rely on that, while for others
- * those tables belong to another application. To tell the two apart, the first application that opens the tables
- * records its own first schema in them. Tables further down the path are used only if that record is absent or matches.
+ * <p>Tables further down the path may hold this application's data, or belong to another application.
+ * To tell the two apart, the first application that opens the tables records its own first schema in them. Tables
+ * further down the path are used only if that record is absent or matches.
  */
 public final class SearchPath {
     private static final Logger LOG = LoggerFactory.getLogger(SearchPath.class);
 
-    /** The row of the writer table that holds the record. Versions that don't know it ignore it. */
+    /** The row of the writer table that holds the record. */
     public static final long OWNER_ROW = -2;
 
     private static final String SCHEMAS = """

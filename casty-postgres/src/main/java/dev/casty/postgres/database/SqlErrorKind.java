@@ -26,6 +26,7 @@ public enum SqlErrorKind {
     private static final String STANDBY = "08C01";
 
     private static final String OTHER_DATABASE = "08C02";
+    private static final String OTHER_VERSION = "08C03";
 
     /** A smaller batch may succeed. */
     private static final String OUT_OF_MEMORY = "53200";
@@ -78,6 +79,15 @@ public enum SqlErrorKind {
         return new SQLException(message, OTHER_DATABASE);
     }
 
+    static SQLException otherVersion(String message) {
+        return new SQLException(message, OTHER_VERSION);
+    }
+
+    /** Returns whether a new connection was refused because the tables don't have the current version. */
+    public static boolean isOtherVersion(SQLException error) {
+        return OTHER_VERSION.equals(error.getSQLState());
+    }
+
     /** Reports an unchecked failure as an outage, so that its connection is replaced. */
     public static SQLException unexpected(Throwable cause) {
         return new SQLException("unexpected failure: " + cause, "08003", cause);
@@ -87,7 +97,10 @@ public enum SqlErrorKind {
     public static boolean healsByWaiting(SQLException error) {
         var state = String.valueOf(error.getSQLState());
         // Class 28 is a refused login.
-        return !isPermissionDenied(error) && !state.equals(OTHER_DATABASE) && !state.startsWith("28");
+        return !isPermissionDenied(error)
+                && !state.equals(OTHER_DATABASE)
+                && !isOtherVersion(error)
+                && !state.startsWith("28");
     }
 
     /** Returns whether the connection works, but is not the one that was asked for. */

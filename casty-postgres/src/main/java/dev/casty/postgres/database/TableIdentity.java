@@ -23,7 +23,7 @@ record TableIdentity(int databaseHash, Instant created, String description) {
 
     /** Returns the identity of the connection's tables, or nothing if they don't exist. */
     static Optional<TableIdentity> read(DatabaseConnection connection) throws SQLException {
-        if (!new Migrator(connection).exists("version")) {
+        if (!TableVersion.exists(connection, "version")) {
             return Optional.empty();
         }
         return connection.queryFirst(READ, TableIdentity::of);

@@ -9,10 +9,8 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.EncodingCheck;
-import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.ReadModelTables;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
@@ -20,9 +18,12 @@ import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Applications;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.Handover;
+import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.migration.Migrator;
+import dev.casty.postgres.migration.TableUpgrade;
 import dev.casty.postgres.readmodel.LogReconciliation;
 import dev.casty.postgres.readmodel.LoggedClasses;
 import dev.casty.postgres.readmodel.PostgresReadModels;
@@ -86,7 +87,7 @@ final class JournalConnections implements AutoCloseable {
                 readModels,
                 options.migrates(),
                 DatabaseConnection.within(budget.upkeep(), () -> connect(acquired.join())));
-        connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
+        connector = new Connector(database, readModels.addTo(Purposes.journal(options.needsStates(), isShared)));
     }
 
     boolean isShared() {
@@ -175,8 +176,13 @@ final class JournalConnections implements AutoCloseable {
 
     private void migrate(DatabaseConnection connection) throws SQLException {
         EncodingCheck.run(connection, !views().isEmpty());
-        new Migrator(connection).require(options.version(), options.migrates());
-        if (options.version() >= Schema.STATES) {
+        if (!options.isTool()) {
+            TableUpgrade.run(connection, options.migrates(), options.lease());
+        }
+        var migrator = new Migrator(connection, options.migrates());
+        migrator.requireTables();
+        if (options.needsStates()) {
+            migrator.requireStates();
             KeyColumn.addIfWanted(connection, states, options.migrates());
         }
         catalog.prepare(connection);
@@ -208,19 +214,8 @@ final class JournalConnections implements AutoCloseable {
         loggedClasses.refresh(connection, true);
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
-            suggestUpgrade(connection);
         }
         return session;
-    }
-
-    private static void suggestUpgrade(DatabaseConnection connection) {
-        if (!connection.format().hasRequests()) {
-            LOG.info(
-                    "The tables {} still have the format of earlier releases. Once you rule out a rollback, upgrade"
-                        + " them with upgradeTablesTo(4) or casty-journal upgrade-tables --version-4, so that the ids"
-                        + " of once requests take no memory and last for their whole retention time",
-                    connection.tables().describe());
-        }
     }
 
     /** Opens a connection for queries or registers. */
@@ -245,17 +240,33 @@ final class JournalConnections implements AutoCloseable {
         return connector.derive(purpose, lease::requireOwnCommits);
     }
 
-    /** Opens a connection for the writer. */
+    /**
+     * Opens a connection for the writer.
+     *
+     * @throws LeaseLostException also if the tables have another version
+     */
     WriterSession renew(WriterLease lease) throws SQLException {
-        return connector.connect().setUp(connection -> {
+        return reconnectWriter().setUp(connection -> {
             checkCatalog(connection);
             reconcileLog(connection);
             loggedClasses.register(connection);
             loggedClasses.refresh(connection, true);
-            var session = handover == null ? lease.renew(connection) : handover.renew(connection);
-            connection.requestTable().recheck(connection);
-            return session;
+            return handover == null ? lease.renew(connection) : handover.renew(connection);
         });
+    }
+
+    /** A restore of an older dump may still be running, so only the next startup upgrades its tables. */
+    private DatabaseConnection reconnectWriter() throws SQLException {
+        try {
+            return connector.connect();
+        } catch (SQLException e) {
+            if (SqlErrorKind.isOtherVersion(e)) {
+                throw new LeaseLostException("The journal " + database.describe() + " has stopped, because its tables"
+                        + " were replaced, probably by the restore of a dump. Restart the process. Cause: "
+                        + SqlErrorKind.describe(e));
+            }
+            throw e;
+        }
     }
 
     private void reconcileLog(DatabaseConnection connection) throws SQLException {

@@ -89,7 +89,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
         committer =
                 new Committer(first, sessions, handover, health, timeout, connections.states(), connections.views());
         maintenance = new Maintenance(readers, metrics, context);
-        purger = new RequestPurger(maintenance, reader.requestTable());
+        purger = new RequestPurger(maintenance);
         writer = new GroupCommitWriter(
                 committer,
                 readers,
@@ -99,7 +99,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
                 options.heartbeat(),
                 new RidingLoads(readers, timeout.dividedBy(RIDES_PER_TIMEOUT), connections.isShared()),
                 purger::written);
-        requests = new PostgresRequests(reader.requestTable(), writer, purger, context);
+        requests = new PostgresRequests(writer, purger, context);
         readModels = connections.readModels(lease, maintenance::await);
         if (connections.mayHavePeers()) {
             connections.loggedClasses().poll(maintenance::await, connections.forUpkeep(lease), timeout);

@@ -1,8 +1,6 @@
 package dev.casty.postgres.journal;
 
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.RequestTableWatch;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RequestQuery;
@@ -16,13 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** The {@code once} requests in tables of version 4. Their rows are inserted by the batches. Thread-safe. */
-record PostgresRequests(RequestTableWatch table, GroupCommitWriter writer, RequestPurger purger, Query.Context context)
-        implements RequestStore {
+/** The {@code once} requests in their table. Their rows are inserted by the batches. Thread-safe. */
+record PostgresRequests(GroupCommitWriter writer, RequestPurger purger, Query.Context context) implements RequestStore {
 
     @Override
     public boolean isEnabled() {
-        return table.exists();
+        return true;
     }
 
     @Override
@@ -34,11 +31,7 @@ record PostgresRequests(RequestTableWatch table, GroupCommitWriter writer, Reque
 
     @Override
     public List<RequestRow> sample(String actor) {
-        return await(Query.of(
-                context,
-                connection -> TableFormat.hasRequestTable(connection)
-                        ? RequestPages.firstPage(connection, actor)
-                        : List.of()));
+        return await(Query.of(context, connection -> RequestPages.firstPage(connection, actor)));
     }
 
     /** Also erases the rows of all entries that were appended before this call. */
@@ -60,9 +53,7 @@ record PostgresRequests(RequestTableWatch table, GroupCommitWriter writer, Reque
         return new Query<>(context) {
             @Override
             public Optional<Range> execute(DatabaseConnection connection) throws SQLException {
-                return TableFormat.hasRequestTable(connection)
-                        ? RequestPages.erase(connection, actor, range)
-                        : Optional.empty();
+                return RequestPages.erase(connection, actor, range);
             }
 
             @Override

@@ -6,7 +6,6 @@ import static dev.casty.postgres.database.Purpose.Privilege.SELECT;
 import static dev.casty.postgres.database.Purpose.Privilege.UPDATE;
 
 import dev.casty.postgres.database.Purpose;
-import dev.casty.postgres.database.Schema;
 
 /** The server and the privileges that each user of the journal's tables needs. */
 final class Purposes {
@@ -26,9 +25,6 @@ final class Purposes {
             .requiring("request", SELECT, DELETE)
             .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
 
-    /** The user must also own the tables, which only the attempt shows. */
-    static final Purpose UPGRADE = Purpose.onPrimary().requiring("writer", SELECT, UPDATE);
-
     /** A snapshot is consistent on a standby too, where it costs the primary nothing. */
     static final Purpose SNAPSHOT = Purpose.onAnyServer()
             .requiring("actor", SELECT)
@@ -38,7 +34,7 @@ final class Purposes {
     private Purposes() {}
 
     /** Returns the purpose of all connections of an open journal. */
-    static Purpose journal(int version, boolean isShared) {
+    static Purpose journal(boolean needsStates, boolean isShared) {
         var purpose = Purpose.onPrimary()
                 .requiring("actor", SELECT, INSERT, UPDATE)
                 .wanting("actor", "the rows of deleted actors are never purged", DELETE)
@@ -49,7 +45,7 @@ final class Purposes {
             purpose = purpose.requiring("fence", SELECT, INSERT, UPDATE);
         }
         // Another release of the program may have stored a queryable state, so a deletion always includes that table.
-        return version >= Schema.STATES
+        return needsStates
                 ? purpose.requiring("state", SELECT, INSERT, UPDATE, DELETE)
                 : purpose.wanting("state", "actors can't delete their state", SELECT, INSERT, UPDATE, DELETE);
     }

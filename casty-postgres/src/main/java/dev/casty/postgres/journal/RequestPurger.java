@@ -3,11 +3,8 @@ package dev.casty.postgres.journal;
 import static java.util.Objects.requireNonNull;
 
 import dev.casty.journal.WakeTime;
-import dev.casty.postgres.database.RequestTableWatch;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.request.RequestPages;
-import dev.casty.postgres.journal.request.RequestPages.NextExpiry;
 import dev.casty.runtime.time.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +33,6 @@ final class RequestPurger implements AutoCloseable {
     private static final long SEARCH_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Maintenance maintenance;
-    private final RequestTableWatch table;
 
     /** The earliest expiry time of the rows that this process has written since the last tick. */
     private final AtomicLong written = new AtomicLong(WakeTime.NEVER);
@@ -53,9 +49,8 @@ final class RequestPurger implements AutoCloseable {
     /** How far the database's clock was ahead of the monotonic one at the last step. */
     private long databaseOffsetMillis;
 
-    RequestPurger(Maintenance maintenance, RequestTableWatch table) {
+    RequestPurger(Maintenance maintenance) {
         this.maintenance = maintenance;
-        this.table = table;
     }
 
     /** Starts the thread, or gives it another clock. */
@@ -77,9 +72,6 @@ final class RequestPurger implements AutoCloseable {
     }
 
     private void tick() {
-        if (!table.exists()) {
-            return;
-        }
         long writtenMillis = written.getAndSet(WakeTime.NEVER);
         if (System.nanoTime() - nextSearchNanos >= 0) {
             nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
@@ -90,16 +82,14 @@ final class RequestPurger implements AutoCloseable {
         long upToMillis = Math.min(requireNonNull(clock.get()).getAsLong(), monotonicMillis() + databaseOffsetMillis);
         for (boolean hasDeleted = !hasFailed; hasDeleted && nextMillis <= upToMillis && !loop.isStopped(); ) {
             long fromMillis = nextMillis;
-            hasDeleted = maintenance.await(connection -> TableFormat.hasRequestTable(connection)
-                    && RequestPages.deleteExpired(connection, fromMillis, upToMillis) > 0);
+            hasDeleted =
+                    maintenance.await(connection -> RequestPages.deleteExpired(connection, fromMillis, upToMillis) > 0);
             findNext(fromMillis);
         }
     }
 
     private void findNext(long fromMillis) {
-        var next = maintenance.await(connection -> TableFormat.hasRequestTable(connection)
-                ? RequestPages.nextExpiry(connection, fromMillis)
-                : new NextExpiry(WakeTime.NEVER, System.currentTimeMillis()));
+        var next = maintenance.await(connection -> RequestPages.nextExpiry(connection, fromMillis));
         nextMillis = next.millis();
         databaseOffsetMillis = next.nowMillis() - monotonicMillis();
     }

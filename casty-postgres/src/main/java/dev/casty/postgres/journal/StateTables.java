@@ -5,12 +5,11 @@ import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.request.RequestPages;
+import dev.casty.postgres.migration.TableUpgrade;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -27,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Access to the tables for the command-line tool, which reads a snapshot of them or fills them. They are named by a
- * {@code psql} or JDBC URL, with the optional parameters {@code schema} and {@code prefix}.
+ * {@code psql} or JDBC URL, with the optional parameters {@code schema} and {@code prefix}. Every method but
+ * {@link #upgrade} refuses tables of an older version, and names the command that upgrades them.
  */
 public final class StateTables {
     /** Generous, because some statements scan a whole table. */
@@ -127,7 +127,7 @@ public final class StateTables {
 
     /** Returns the journal, for exclusive use. */
     public Journal journal() {
-        return () -> PostgresLog.open(database, new OpenOptions(LEASE, Schema.ACTORS, true, 1, true, false));
+        return () -> PostgresLog.open(database, new OpenOptions(LEASE, false, true, 1, true, false));
     }
 
     /**
@@ -170,9 +170,9 @@ public final class StateTables {
         }
     }
 
-    /** Upgrades the tables to version 3 or 4, and returns false if there is nothing to upgrade. */
-    public boolean upgrade(int version) {
-        return TableUpgrade.run(database, TableFormat.ofUpgrade(version), LEASE);
+    /** Upgrades the tables, and returns false if they don't need that or don't exist. */
+    public boolean upgrade() {
+        return TableUpgrade.run(database, LEASE);
     }
 
     /** Returns the names and the address of the tables, without the user and the password. */

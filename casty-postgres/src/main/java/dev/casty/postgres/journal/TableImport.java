@@ -5,8 +5,6 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Migrator;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.BatchStatement;
 import dev.casty.postgres.journal.batch.CommitBatch;
@@ -17,6 +15,7 @@ import dev.casty.postgres.journal.batch.RunSql;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.request.RequestColumns;
+import dev.casty.postgres.migration.Migrator;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
@@ -56,7 +55,7 @@ public final class TableImport implements AutoCloseable {
 
     static TableImport begin(Database database, Duration lease) {
         try {
-            return database.connect(Purposes.IMPORT, opening -> new Migrator(opening).require(Schema.ACTORS, true))
+            return database.connect(Purposes.IMPORT, opening -> new Migrator(opening, true).requireTables())
                     .setUp(connection -> begin(connection, lease));
         } catch (SQLException e) {
             throw new JournalException(
@@ -92,12 +91,9 @@ public final class TableImport implements AutoCloseable {
     /**
      * Adds the row of a request.
      *
-     * @throws JournalException if the tables have no table of requests, or the database refuses the row
+     * @throws JournalException if the database refuses the row
      */
     public void put(RequestRow row) {
-        if (!connection.format().hasRequests()) {
-            throw new JournalException("the tables don't have version 4, which the ids of requests need. Try again");
-        }
         requests.add(row);
         pendingBytes += row.bytes();
         if (pendingBytes >= MAX_BYTES) {
@@ -150,7 +146,7 @@ public final class TableImport implements AutoCloseable {
 
     private void write() throws SQLException {
         var columns = new RunColumns(pending);
-        var statement = CREATED + RunSql.of(connection.format()).create() + "SELECT count(*) FROM created_actor";
+        var statement = CREATED + RunSql.create() + "SELECT count(*) FROM created_actor";
         connection.queryLong(statement, columns.parameters().toArray());
         columns.writeRemainingPieces(connection);
     }

@@ -5,8 +5,8 @@ import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableVersion;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.postgres.journal.query.CheckedState;
 import dev.casty.postgres.journal.request.RequestPages;
@@ -56,14 +56,14 @@ public final class TableSnapshot implements AutoCloseable {
 
     static boolean exist(Database database, String location) {
         try (var connection = database.connect(Purposes.SNAPSHOT, Connector.Step.NONE)) {
-            return new Migrator(connection).version() > 0;
+            return TableVersion.read(connection) > 0;
         } catch (SQLException e) {
             throw new JournalException("the tables " + location + " can't be read: " + SqlErrorKind.describe(e), e);
         }
     }
 
     private static TableSnapshot begin(DatabaseConnection connection, String location) throws SQLException {
-        if (new Migrator(connection).version() <= 0) {
+        if (TableVersion.read(connection) == 0) {
             throw new JournalException("there are no tables " + location
                     + ". A journal creates them when it is first opened. If they have other names, add schema= or"
                     + " prefix= to the URL");
@@ -132,16 +132,9 @@ public final class TableSnapshot implements AutoCloseable {
         return query(() -> BatchStateRead.leading(connection, keys));
     }
 
-    /** Returns whether the tables have version 4, with its table of requests. */
-    public boolean hasRequestTable() {
-        return connection.format().hasRequests();
-    }
-
     /** Returns the path of any actor that has a row in the table of requests, or null. */
     public @Nullable String findActorWithRequests() {
-        return hasRequestTable()
-                ? query(() -> RequestPages.anyActor(connection)).orElse(null)
-                : null;
+        return query(() -> RequestPages.anyActor(connection)).orElse(null);
     }
 
     /** Visits all rows of requests, mostly actor by actor. Their paths lack the scope of a cluster. */
@@ -192,12 +185,11 @@ public final class TableSnapshot implements AutoCloseable {
     }
 
     private void visitRequests(Visit visit) {
-        if (hasRequestTable()) {
-            query(() -> {
-                visit.run();
-                return true;
-            });
-        }
+
+        query(() -> {
+            visit.run();
+            return true;
+        });
     }
 
     private static <T> T query(DatabaseConnection.Work<T> query) {

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The index on receiver and position, which tables of earlier releases lack. The outbox also works without it. */
+/** The index on receiver and position, which an existing table may lack. The outbox also works without it. */
 public final class ReceiverIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverIndex.class);
 

@@ -1,9 +1,9 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Migrator;
-import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SchemaLock;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.SqlFiles;
 import java.sql.SQLException;
 
 /** The table {@code casty_view} for a program without views, which uses it if it can but runs without it. */
@@ -35,8 +35,8 @@ final class RegistryTable {
     /** Creates the table unless it exists, and returns false if the user may not do that. */
     static boolean create(DatabaseConnection connection) throws SQLException {
         try {
-            return new Migrator(connection).withRetries(Migrator.MAX_WAIT, () -> {
-                connection.execute(new Schema(connection.tables()).read(SCRIPT));
+            return SchemaLock.withRetries(connection, SchemaLock.MAX_WAIT, () -> {
+                connection.execute(new SqlFiles(connection.tables()).read(SCRIPT));
                 return true;
             });
         } catch (SQLException e) {

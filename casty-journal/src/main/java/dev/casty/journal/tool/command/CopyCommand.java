@@ -88,7 +88,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
                 var copier = new StateCopier(to);
                 var totals = copier.run(states, converter, target::put);
                 requireConfirmed(converter.warnings(), "Specify the journals of all nodes");
-                requireConfirmed(requests.warnings(), "Wait until they have expired, copy into tables of version 4");
+                requireConfirmed(requests.warnings(), "Wait until they have expired, copy into PostgreSQL");
                 requireDrainedOutboxes(sources);
                 copier.verify(target);
                 requests.copy(target);
@@ -137,11 +137,10 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
                 : to.isShared() ? TargetJournalKind.CLUSTER : TargetJournalKind.NODE;
     }
 
-    /** Only the table version that has a table of requests leaves events to the log. */
+    /** A state in PostgreSQL may have left its events to the event log. */
     private List<StoredStates> withLoggedEvents(List<StoredStates> states, List<StoredStates> sources) {
         return IntStream.range(0, states.size())
                 .mapToObj(index -> sources.get(index) instanceof DatabaseStates tables
-                                && tables.reading().hasRequestTable()
                         ? new StatesWithEvents(states.get(index), tables, to)
                         : states.get(index))
                 .toList();

@@ -1,6 +1,7 @@
 package dev.casty.journal.tool.command;
 
 import dev.casty.journal.tool.location.CopyTarget;
+import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.DatabaseStates;
 import dev.casty.journal.tool.location.DatabaseTarget;
 import dev.casty.journal.tool.location.JournalLocation;
@@ -31,9 +32,9 @@ final class RequestCopier {
     }
 
     private StoredStates prepare(StoredStates source) {
-        if (!(source instanceof DatabaseStates tables) || !tables.reading().hasRequestTable()) {
+        if (!(source instanceof DatabaseStates tables)) {
             return source;
-        } else if (to.hasRequestTable()) {
+        } else if (to instanceof DatabaseLocation) {
             streamed.add(tables.reading());
             return source;
         }

@@ -60,17 +60,6 @@ public record DatabaseLocation(String url, StateTables tables, List<StateForm> f
         return withState == null ? reading.findActorWithRequests() : withState;
     }
 
-    /** New tables have it. */
-    @Override
-    public boolean hasRequestTable() {
-        if (!tables.exist()) {
-            return true;
-        }
-        try (var reading = tables.read()) {
-            return reading.hasRequestTable();
-        }
-    }
-
     @Override
     public boolean isShared() {
         return true;

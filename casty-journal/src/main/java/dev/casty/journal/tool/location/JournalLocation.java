@@ -50,11 +50,6 @@ public sealed interface JournalLocation permits DirectoryLocation, DatabaseLocat
                         : "a directory that is empty or does not exist");
     }
 
-    /** Returns whether a copy into this location can store the ids of requests outside the states. */
-    default boolean hasRequestTable() {
-        return false;
-    }
-
     /** Returns whether all nodes of a cluster can have this journal open at once. */
     boolean isShared();
 }

@@ -40,7 +40,7 @@ public final class BatchStatement {
      * @param claims whether entries belong to ranges
      * @param clears whether the batch has a snapshot or a deletion
      */
-    static String of(RunSql runs, boolean claims, boolean clears, SideRows sides) {
+    static String of(boolean claims, boolean clears, SideRows sides) {
         return String.join(
                 "\n",
                 "WITH " + GIVEN,
@@ -49,8 +49,8 @@ public final class BatchStatement {
                 "AND NOT EXISTS (SELECT FROM given WHERE NOT fits)",
                 claims ? "AND (SELECT count(*) FROM fence) = (SELECT count(*) FROM claim)" : "",
                 "RETURNING 1)",
-                runs.upsert("batch, given g", "true"),
-                runs.entries(clears),
+                RunSql.upsert("batch, given g", "true"),
+                RunSql.entries(clears),
                 sides.sql(),
                 RESULT,
                 claims ? ", ARRAY (SELECT place::integer FROM fence)" : ", '{}'::integer[]");

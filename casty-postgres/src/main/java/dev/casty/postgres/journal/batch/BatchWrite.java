@@ -60,10 +60,7 @@ public final class BatchWrite {
     }
 
     private Outcome write() throws SQLException {
-        return connection.queryOne(
-                BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, sides),
-                this::outcome,
-                parameters());
+        return connection.queryOne(BatchStatement.of(!claims.isEmpty(), clears, sides), this::outcome, parameters());
     }
 
     private Object[] parameters() {

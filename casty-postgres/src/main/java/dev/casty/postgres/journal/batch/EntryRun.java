@@ -136,7 +136,7 @@ public final class EntryRun {
 
     /**
      * Returns the range for a new row, or -1. It depends only on the key, so that it doesn't matter whether a cluster
-     * has created the row. Earlier releases of a single process expect no range on their own keys.
+     * has created the row. The keys in the layout of a single process have no range.
      */
     int storedRange() {
         if (key.startsWith("/")) {

@@ -3,7 +3,6 @@ package dev.casty.postgres.journal.batch;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,16 +44,9 @@ public final class OptimisticWrite {
 
     /** The parts that a batch needs. Its statement returns a row if the lease, the counter and the tokens match. */
     private record Shape(
-            TableFormat format,
-            boolean claims,
-            boolean creates,
-            boolean changes,
-            boolean onlyTails,
-            boolean clears,
-            String sides) {
+            boolean claims, boolean creates, boolean changes, boolean onlyTails, boolean clears, String sides) {
         String sql() {
-            var runs = RunSql.of(format);
-            var update = onlyTails ? TailUpdate.sql(format) : runs.update(CHANGED) + runs.entries(clears);
+            var update = onlyTails ? TailUpdate.SQL : RunSql.update(CHANGED) + RunSql.entries(clears);
             return String.join(
                     "\n",
                     onlyTails ? "WITH changed AS MATERIALIZED (SELECT " + RunColumns.SELECT_LIST + ")," : "WITH",
@@ -62,7 +54,7 @@ public final class OptimisticWrite {
                     onlyTails ? TailUpdate.SUFFICES : "",
                     claims ? TOKENS_MATCH : "",
                     "RETURNING 1)",
-                    creates ? CREATED + runs.create() : "",
+                    creates ? CREATED + RunSql.create() : "",
                     changes ? update : "",
                     sides,
                     "SELECT " + (changes ? ALL_CHANGED : "1") + " FROM batch");
@@ -95,9 +87,8 @@ public final class OptimisticWrite {
             }
         }
         var claims = new ClaimColumns(runs);
-        boolean onlyTails = tailBackoff == 0 && connection.format().hasTails() && TailUpdate.isWorthTrying(changed);
+        boolean onlyTails = tailBackoff == 0 && TailUpdate.isWorthTrying(changed);
         var shape = new Shape(
-                connection.format(),
                 !claims.isEmpty(),
                 !created.isEmpty(),
                 !changed.isEmpty(),

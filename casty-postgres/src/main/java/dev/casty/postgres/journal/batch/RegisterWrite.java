@@ -1,11 +1,9 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Writes keys that several nodes may write concurrently. The sequence number is compared under the row lock, so exactly
@@ -29,22 +27,13 @@ public final class RegisterWrite {
     private static final String FOLLOWS =
             "a.sequence = excluded.sequence - 1 OR excluded.sequence = 1 AND a.deleted_at IS NOT NULL";
 
-    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(RegisterWrite::statement);
+    private static final String STATEMENT =
+            GIVEN + RunSql.upsert(CANDIDATES, FOLLOWS) + RunSql.entries(true) + "SELECT key FROM actor";
 
     private RegisterWrite() {}
 
-    private static String statement(TableFormat format) {
-        var runs = RunSql.of(format);
-        return GIVEN + runs.upsert(CANDIDATES, FOLLOWS) + runs.entries(true) + "SELECT key FROM actor";
-    }
-
     /** Returns the keys that were written. The other runs don't follow the last entry of their key. */
     public static Set<String> execute(DatabaseConnection connection, List<EntryRun> runs) throws SQLException {
-        return TableFormat.run(connection, format -> execute(connection, STATEMENTS.apply(format), runs));
-    }
-
-    private static Set<String> execute(DatabaseConnection connection, String statement, List<EntryRun> runs)
-            throws SQLException {
         int size = runs.size();
         var clears = new boolean[size];
         var snapshots = new boolean[size];
@@ -53,7 +42,7 @@ public final class RegisterWrite {
             snapshots[i] = runs.get(i).isSnapshot();
         }
         return Set.copyOf(connection.queryStrings(
-                statement,
+                STATEMENT,
                 runs.stream().map(EntryRun::key).toArray(String[]::new),
                 runs.stream().mapToLong(EntryRun::sequence).toArray(),
                 clears,

@@ -2,8 +2,7 @@ package dev.casty.postgres.journal.batch;
 
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.Migrator;
-import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.TableVersion;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -17,7 +16,7 @@ public final class StateTable {
         if (runs.stream().noneMatch(EntryRun::changesQueryableState)) {
             return StateRows.NONE;
         }
-        if (rows == StateRows.NONE && new Migrator(connection).version() >= Schema.STATES) {
+        if (rows == StateRows.NONE && TableVersion.hasStates(connection)) {
             rows = KeyColumn.isWritten(connection, states) ? StateRows.withKeys(states) : StateRows.WITHOUT_KEYS;
         }
         return rows;

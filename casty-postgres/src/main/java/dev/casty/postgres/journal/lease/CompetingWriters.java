@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The processes whose leases conflict with the one that this process wants. No clocks are compared: a process is alive
  * if its row changes while it is being watched.
  */
-final class CompetingWriters {
+public final class CompetingWriters {
     private static final long POLL_MILLIS = 50;
 
     /** How long a process whose connection is gone has to reconnect. */
@@ -67,7 +67,7 @@ final class CompetingWriters {
     }
 
     /** Like the other constructor, with the parts of the message about a process that is alive. */
-    CompetingWriters(DatabaseConnection connection, String rows, String problem, String advice) {
+    public CompetingWriters(DatabaseConnection connection, String rows, String problem, String advice) {
         this.connection = connection;
         this.rows = rows;
         this.problem = problem;
@@ -110,7 +110,7 @@ final class CompetingWriters {
      *
      * @throws JournalException if one of them is alive
      */
-    void awaitAbsence(Duration lease) throws SQLException {
+    public void awaitAbsence(Duration lease) throws SQLException {
         var first = observe();
         var latest = first;
         long startNanos = System.nanoTime();

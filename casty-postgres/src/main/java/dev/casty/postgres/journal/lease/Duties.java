@@ -24,7 +24,7 @@ public final class Duties implements OtherInstances {
     /**
      * An instance.
      *
-     * @param rank greater for a newer instance, and 1 during a shutdown; 0 until it has started background work, and for Preview 5
+     * @param rank greater for a newer instance, and 1 during a shutdown; 0 until it has started background work
      */
     record Member(long id, long rank, Release release) {}
 

@@ -88,7 +88,7 @@ final class Instances {
         setRank(connection, Math.min(rank, 1));
     }
 
-    /** The rank is in this process's row of {@link Applications}, where Preview 5 ignores it. */
+    /** The rank is in this process's row of {@link Applications}. */
     private void setRank(DatabaseConnection connection, long next) throws SQLException {
         if (next != rank) {
             connection.update("UPDATE {writer} SET session = ? WHERE id = ?", next, -id);

@@ -3,7 +3,6 @@ package dev.casty.postgres.journal.lease;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.BatchCounter;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -32,11 +31,6 @@ public final class WriterLease {
     private static final long EXCLUSIVE = 0;
     static final String EXCLUSIVE_ROW = "id = 0";
     static final String NODE_ROWS = "id > 0 AND id < " + Instances.MIN_ID;
-
-    /** See {@link #newHolder}. */
-    private static final String WITHOUT_TAILS = "substr(holder::text, 15, 1) <> '8'";
-
-    private static final String WITHOUT_REQUESTS = "substr(holder::text, 20, 1) IN ('8', '9', 'a', 'b')";
 
     /** Node ids are random, because a sequence would repeat them after a restore or after logical replication. */
     static final long MIN_NODE_ID = 1 << 24;
@@ -107,9 +101,9 @@ public final class WriterLease {
     }
 
     /**
-     * Returns a random UUID that shows which formats its process supports. The UUID version 8 instead of 4 stands for
-     * table version 3, and the variant digit {@code c} instead of a standard one for table version 4. A column for this
-     * purpose would need a migration before the first rolling upgrade.
+     * Returns a random UUID with the marks by which the upgrade scripts recognize a process that may keep running. The
+     * UUID version 8 instead of 4 stands for table version 3, and the variant digit {@code c} instead of a standard one
+     * for table version 4.
      */
     public static UUID newHolder() {
         var random = UUID.randomUUID();
@@ -188,22 +182,6 @@ public final class WriterLease {
         lease.requireNoExclusiveWriter(connection);
         Applications.record(connection, id, classes);
         return session;
-    }
-
-    /**
-     * Revokes the leases of releases that lack a format, after waiting until their processes have been silent for a
-     * whole lease.
-     *
-     * @throws JournalException if one of them is alive
-     */
-    public static void evictEarlierReleases(DatabaseConnection connection, TableFormat format, Duration duration)
-            throws SQLException {
-        new CompetingWriters(
-                        connection,
-                        format.hasRequests() ? WITHOUT_REQUESTS : WITHOUT_TAILS,
-                        "can't be upgraded while an earlier release of Casty uses it",
-                        "Upgrade or stop every such process, and try again")
-                .awaitAbsence(duration);
     }
 
     private void requireNoExclusiveWriter(DatabaseConnection connection) throws SQLException {

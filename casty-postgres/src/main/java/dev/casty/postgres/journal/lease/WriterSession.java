@@ -3,7 +3,6 @@ package dev.casty.postgres.journal.lease;
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.ConnectionHolder;
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
@@ -68,16 +67,7 @@ public final class WriterSession implements ConnectionHolder {
             List<EntryRun> runs, QueryableStates queryable, Collection<ViewTable> views, LoadBatch loads)
             throws SQLException {
         var rows = new SideRows(runs, states.rowsFor(runs, queryable, connection), views);
-        return TableFormat.run(connection, format -> write(runs, rows, loads));
-    }
-
-    private BatchWrite.Outcome write(List<EntryRun> runs, SideRows rows, LoadBatch loads) throws SQLException {
-        if (rows.hasRequests() && !TableFormat.hasRequestTable(connection)) {
-            connection.requestTable().recheck(connection);
-            throw new SQLException(
-                    "the id of its request needs table version 4, which the tables have lost in a restore", "0A000");
-        }
-        if (fastPath.execute(runs, rows, lease.nextBatch(), () -> loads.takeQueries(connection.format()))) {
+        if (fastPath.execute(runs, rows, lease.nextBatch(), loads::takeQueries)) {
             loads.committed();
             return BatchWrite.Outcome.WRITTEN;
         }

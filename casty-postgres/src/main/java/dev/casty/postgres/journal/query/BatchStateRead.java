@@ -3,7 +3,6 @@ package dev.casty.postgres.journal.query;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.PayloadChunks;
 import java.io.ByteArrayOutputStream;
 import java.sql.ResultSet;
@@ -11,7 +10,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the states of as many keys as fit into a batch with one statement, plus further ones for large payloads. */
@@ -28,44 +26,32 @@ public final class BatchStateRead implements Piggyback {
      * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner
      * look up each actor and its entries, even if the tables were small when it made the plan. A key without an actor's
      * row is looked up too, because entries would show that the row was lost.
+     *
+     * <p>A tail is read as the last row of its actor. If it is the whole state, there are no others to look up.
      */
-    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String READ = """
         SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?,
             is_live, has_broken_tail
         FROM (
             SELECT k.place, a.sequence AS last, a.sequence IS NOT NULL AND a.deleted_at IS NULL AS is_live,
-                %s AS has_broken_tail, e.*,
-                sum(e.bytes) OVER (ORDER BY k.place ROWS UNBOUNDED PRECEDING) AS total
+                (a.tail IS NULL) <> (a.tail_entries IS NULL) OR a.tail IS NULL AND a.tail_snapshot IS NOT NULL
+                    AS has_broken_tail,
+                e.*, sum(e.bytes) OVER (ORDER BY k.place ROWS UNBOUNDED PRECEDING) AS total
             FROM unnest(?::text[]) WITH ORDINALITY AS k (key, place)
             LEFT JOIN LATERAL (SELECT * FROM {actor} WHERE key = k.key OFFSET 0) a ON true
             LEFT JOIN LATERAL (
                 SELECT *, octet_length(payload)::bigint * greatest(pieces, 1) + %s AS bytes FROM (
-                    SELECT sequence, %s AS pieces, snapshot, entries, payload
-                    FROM {entry} WHERE key = k.key AND piece = 0 %s) stored OFFSET 0) e ON true) sized
+                    SELECT sequence, piece_total AS pieces, snapshot, entries, payload
+                    FROM {entry} WHERE key = k.key AND piece = 0 AND a.tail_snapshot IS NULL
+                    UNION ALL SELECT a.sequence, 1, a.tail_snapshot, a.tail_entries, a.tail WHERE a.tail IS NOT NULL
+                ) stored OFFSET 0) e ON true) sized
         WHERE coalesce(total, 0) - coalesce(bytes, 0) <= ?
-        """;
-
-    /** A tail is read as the last row of its actor. If it is the whole state, there are no others to look up. */
-    private static final String AND_TAIL = """
-        AND a.tail_snapshot IS NULL
-        UNION ALL SELECT a.sequence, 1, a.tail_snapshot, a.tail_entries, a.tail WHERE a.tail IS NOT NULL
-        """;
-
-    private static final String HAS_BROKEN_TAIL =
-            "(a.tail IS NULL) <> (a.tail_entries IS NULL) OR a.tail IS NULL AND a.tail_snapshot IS NOT NULL";
-
-    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(format -> READ.formatted(
-            format.hasTails() ? HAS_BROKEN_TAIL : "false",
-            ROW_BYTES,
-            format.piecesColumn(),
-            format.hasTails() ? AND_TAIL : ""));
+        """.formatted(ROW_BYTES);
 
     private static final String READ_PIECES =
             "SELECT piece, payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY"
                     + " piece";
 
-    private final TableFormat format;
     private final List<String> keys;
     private final long maxBytes;
     private final List<KeyRows> rows;
@@ -73,8 +59,7 @@ public final class BatchStateRead implements Piggyback {
     /** The number of leading keys whose rows are all in the result; 0 until there is a result. */
     private int complete;
 
-    BatchStateRead(TableFormat format, List<String> keys, long maxBytes) {
-        this.format = format;
+    BatchStateRead(List<String> keys, long maxBytes) {
         this.keys = keys;
         this.maxBytes = maxBytes;
         rows = keys.stream().map(KeyRows::new).toList();
@@ -100,11 +85,8 @@ public final class BatchStateRead implements Piggyback {
     private static List<CheckedState> read(
             DatabaseConnection connection, List<String> keys, long maxBytes, List<Piggyback> others)
             throws SQLException {
-        var read = TableFormat.run(connection, format -> {
-            var query = new BatchStateRead(format, keys, maxBytes);
-            connection.query(Stream.concat(Stream.of(query), others.stream()).toList());
-            return query;
-        });
+        var read = new BatchStateRead(keys, maxBytes);
+        connection.query(Stream.concat(Stream.of(read), others.stream()).toList());
         var states = new ArrayList<CheckedState>(read.complete);
         for (var each : read.rows.subList(0, read.complete)) {
             for (var row = each.rows().listIterator(); row.hasNext(); ) {
@@ -118,7 +100,7 @@ public final class BatchStateRead implements Piggyback {
 
     @Override
     public String sql() {
-        return STATEMENTS.apply(format);
+        return READ;
     }
 
     @Override

@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  *
  * <p>The row of such an actor has the constant {@code wake_at = 'epoch'}, which {@link DueQuery} skips. It is
  * <i>released</i>, and so becomes an ordinary due row, when its time has come, and when this process polls its range
- * for the first time after taking it over. Older versions simply find it due. The memory needed is limited by the
- * number of actors that are written within a minute, the longest time for which a hold is extended.
+ * for the first time after taking it over. The memory needed is limited by the number of actors that are written
+ * within a minute, the longest time for which a hold is extended.
  */
 public final class HeldWakeTimes implements WakeHolds {
     /** The condition for the rows that have an ordinary wake time. */

@@ -2,7 +2,6 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Piggyback;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.query.RidingLoads.Load;
 import dev.casty.postgres.journal.request.RequestKey;
 import dev.casty.postgres.journal.request.RequestLookup;
@@ -63,9 +62,9 @@ public final class LoadBatch {
     }
 
     /** Returns the queries to send with the batch, or none if they have been sent before. */
-    public List<Piggyback> takeQueries(TableFormat format) {
-        read = isSent || states.isEmpty() ? null : new BatchStateRead(format, stateKeys, MAX_STATE_BYTES);
-        lookup = isSent || requests.isEmpty() || !format.hasRequests() ? null : new RequestLookup(requestKeys);
+    public List<Piggyback> takeQueries() {
+        read = isSent || states.isEmpty() ? null : new BatchStateRead(stateKeys, MAX_STATE_BYTES);
+        lookup = isSent || requests.isEmpty() ? null : new RequestLookup(requestKeys);
         isSent = true;
         isCommitted = false;
         return Stream.<Piggyback>concat(Stream.ofNullable(read), Stream.ofNullable(lookup))

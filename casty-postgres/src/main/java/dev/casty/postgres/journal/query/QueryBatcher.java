@@ -5,7 +5,6 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.request.RequestLookup;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -79,8 +78,7 @@ public final class QueryBatcher implements AutoCloseable {
         }
         var lookup = new RequestLookup(
                 requests.stream().map(RequestQuery::requestKey).toList());
-        List<Piggyback> lookups =
-                !requests.isEmpty() && TableFormat.hasRequestTable(connection) ? List.of(lookup) : List.of();
+        List<Piggyback> lookups = requests.isEmpty() ? List.of() : List.of(lookup);
         if (!states.isEmpty()) {
             later.addAll(StateQuery.runLeading(connection, states, lookups));
         } else if (!lookups.isEmpty()) {

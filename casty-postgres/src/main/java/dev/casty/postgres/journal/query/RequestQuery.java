@@ -1,7 +1,6 @@
 package dev.casty.postgres.journal.query;
 
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.request.RequestColumns;
 import dev.casty.postgres.journal.request.RequestKey;
@@ -27,9 +26,7 @@ public final class RequestQuery extends ActorQuery<Optional<RequestRow>> {
 
     @Override
     public Optional<RequestRow> execute(DatabaseConnection connection) throws SQLException {
-        return TableFormat.hasRequestTable(connection)
-                ? withPath(RequestLookup.one(connection, requestKey))
-                : Optional.empty();
+        return withPath(RequestLookup.one(connection, requestKey));
     }
 
     /** Completes this query if a lookup of its key has the answer, and returns whether it has. */
