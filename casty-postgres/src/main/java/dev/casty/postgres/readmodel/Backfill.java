@@ -6,11 +6,9 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.postgres.journal.query.CheckedState;
-import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +22,6 @@ final class Backfill<R> {
     /** The SQL timestamp that selects all actors. */
     static final String EVER = "-infinity";
 
-    private static final String END = Character.toString(Character.MAX_CODE_POINT);
-    private static final int KEYS_PER_SCAN = 2_000;
     private static final int ROWS_PER_WRITE = 200;
 
     /** Rows are written early once they have this much text, of which the driver makes several copies. */
@@ -36,19 +32,8 @@ final class Backfill<R> {
 
     private static final int MAX_TRIES = 400;
 
-    /** Returns the candidates among the next keys, and the last of those keys even if it is no candidate. */
-    @SuppressWarnings("InlineFormatString") // too long to inline
-    private static final String CANDIDATES = """
-        WITH page AS MATERIALIZED (
-            SELECT key, changed_at FROM {actor} WHERE key >= ? AND key <> ? AND key < ? ORDER BY key LIMIT %s
-        ), changed AS MATERIALIZED (SELECT * FROM page WHERE changed_at >= ?::timestamptz)
-        %s
-        UNION ALL SELECT max(key), NULL, NULL FROM page
-        """;
-
     private final DatabaseConnection connection;
     private final Target<R> target;
-    private final String candidates;
     private long written;
 
     /**
@@ -61,9 +46,6 @@ final class Backfill<R> {
 
     /** A table of derived rows. */
     interface Target<R> {
-        /** Returns a query that selects a {@link Candidate} as text for some of the rows of {@code changed}. */
-        String candidates();
-
         /** Computes a row, or returns null to leave the stored one as it is. */
         @Nullable
         R compute(Candidate candidate, Stored state);
@@ -83,70 +65,20 @@ final class Backfill<R> {
         @Nullable
         R refused(R row, SQLException error) throws SQLException;
 
-        /** Returns whether the pass should end before it has seen all actors. */
+        /** Returns whether the pass should end before it has seen all candidates. */
         default boolean isDone() {
             return false;
         }
     }
 
-    private record Found(
-            @Nullable String key,
-            @Nullable String changedAt,
-            @Nullable String seen) {}
-
     Backfill(DatabaseConnection connection, Target<R> target) {
         this.connection = connection;
         this.target = target;
-        candidates = CANDIDATES.formatted(KEYS_PER_SCAN, target.candidates());
     }
 
     /** Returns the number of rows that were missing, outdated or obsolete. */
     long written() {
         return written;
-    }
-
-    /** Checks the actors whose keys have a prefix, and that have changed since an SQL timestamp. */
-    void checkAll(String prefix, String since) throws SQLException {
-        check(prefix, prefix + END, since);
-    }
-
-    /** Checks the actors of a keyed class that have changed since an SQL timestamp. */
-    void checkClass(KeyType<?> key, String since) throws SQLException {
-        checkAll("/" + key.prefix(), since);
-        checkAll("shared:/" + key.prefix(), since);
-    }
-
-    void checkOne(String key) throws SQLException {
-        check(key, key + '\1', EVER);
-    }
-
-    private void check(String first, String end, String since) throws SQLException {
-        String last = checkPage(first, "", end, since);
-        while (last != null && !target.isDone()) {
-            last = checkPage(last, last, end, since);
-        }
-    }
-
-    /** Returns the last key of the page, or null if it is empty. */
-    private @Nullable String checkPage(String first, String except, String end, String since) throws SQLException {
-        var page = new ArrayList<Candidate>();
-        String last = null;
-        for (var each : connection.query(
-                candidates,
-                row -> new Found(row.getString(1), row.getString(2), row.getString(3)),
-                first,
-                except,
-                end,
-                since)) {
-            var changedAt = each.changedAt();
-            if (changedAt == null) {
-                last = each.key();
-            } else {
-                page.add(new Candidate(Objects.requireNonNull(each.key(), "key"), changedAt, each.seen()));
-            }
-        }
-        checkEach(page);
-        return last;
     }
 
     void checkEach(List<Candidate> actors) throws SQLException {

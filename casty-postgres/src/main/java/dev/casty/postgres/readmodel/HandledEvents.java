@@ -6,8 +6,7 @@ import dev.casty.spi.Projector;
 /**
  * The statements that record how a projection has handled events since its last rebuild.
  *
- * <p>They are rows {@code (KIND) PROJECTION VALUE} in the retention table. Earlier releases ignore these rows, whereas an
- * unknown element among a position's emitters would stop them. The kinds are:
+ * <p>They are rows {@code (KIND) PROJECTION VALUE} in the retention table. The kinds are:
  *
  * <ul>
  *   <li>{@code handled}: an event class for which any release has had a handler

@@ -238,20 +238,14 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         return new ViewNotReadyException("the view " + view.name() + " can't answer this query, because " + reason);
     }
 
-    /**
-     * Runs a query, and decides whether its rows are valid. If complete columns lack a registered meaning and no other one is
-     * known, an earlier release of Casty has written them, and the audit decides.
-     */
+    /** Runs a query, and decides whether its rows are valid. */
     private <T> Answer<T> query(
             TrackedView view,
             Request request,
             String sql,
             List<Object> parameters,
             DatabaseConnection.RowMapper<T> mapper) {
-        var what = "a query on the view " + view.name();
-        var selection = request.selection();
-        boolean hadSample = view.audit().hasSample();
-        var answer = pool.run(what, connection -> {
+        return pool.run("a query on the view " + view.name(), connection -> {
             var query = new RowQuery<>(sql, parameters, mapper, new ArrayList<>());
             var parts = connection.queryWith(
                     List.of(query),
@@ -259,18 +253,8 @@ final class PostgresViews implements ViewStore, AutoCloseable {
                     ViewRegistry::part,
                     List.of(view.name(), view.parts().subject().sorted()));
             return new Answer<>(
-                    query.rows(), parts, view.parts().suffice(parts, selection, ViewRegistry.Part::isReady));
+                    query.rows(), parts, view.parts().suffice(parts, request.selection(), ViewRegistry.Part::isReady));
         });
-        if (answer.isValid()
-                || !view.parts().exist(answer.parts(), selection, ViewRegistry.Part::isReady)
-                || !pool.run(what, connection -> view.knowsOneMeaning(connection, selection))) {
-            return answer;
-        } else if (hadSample) {
-            return new Answer<>(answer.rows(), answer.parts(), view.audit().confirms(ViewParts.columns(selection)));
-        }
-        // A sample can't vouch for rows that were read before it, because a backfill may have repaired them in between.
-        view.audit().sample(pool, request.rows());
-        return view.audit().hasSample() ? query(view, request, sql, parameters, mapper) : answer;
     }
 
     private record RowQuery<T>(

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  * Adds, lists and removes projections.
  *
  * <p>Each projection that was ever started has a row {@code (projection) NAME CLASS} in the retention table, which outlives its
- * position. {@code is_purged} means that it was removed on purpose. Earlier releases ignore these rows, and unlike a new
- * table they need no DDL privileges.
+ * position. {@code is_purged} means that it was removed on purpose. Unlike a new table, these rows need no DDL
+ * privileges.
  */
 record ProjectionRegistry(DatabaseConnection connection) {
     private static final String STARTED = """
@@ -179,7 +179,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
         boolean wasKnown =
                 connection.update("UPDATE {retention} SET is_purged = true WHERE NOT is_purged AND " + OF_NAME, name)
                         > 0;
-        if (hadPosition && !wasKnown) { // only an earlier release has run it, so its class is unknown
+        if (hadPosition && !wasKnown) { // its start was never recorded, so its class is unknown
             connection.update(
                     "INSERT INTO {retention} (emitter_type, is_purged) VALUES (?, true) ON CONFLICT DO NOTHING",
                     "(projection) " + name + " ");

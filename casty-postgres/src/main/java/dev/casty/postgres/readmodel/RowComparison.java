@@ -10,19 +10,12 @@ import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A pass that compares stored rows with recomputed ones, and writes nothing. A scan covers the rows of other fingerprints. */
+/** A pass that compares stored rows with recomputed ones, and writes nothing. */
 final class RowComparison implements Backfill.Target<Row> {
     /** Stands for a column if only one of the rows lists the actor. */
     static final String LISTED = "listed";
-
-    @SuppressWarnings("InlineFormatString") // too long to inline
-    private static final String CANDIDATES = """
-        SELECT a.key, a.changed_at::text, r.xmin::text
-        FROM changed a, LATERAL (SELECT xmin, version FROM %s WHERE key = a.key OFFSET 0) r WHERE r.version <> %s
-        """;
 
     /** A row that was replaced after its state was read proves nothing. */
     @SuppressWarnings("InlineFormatString") // too long to inline
@@ -38,8 +31,8 @@ final class RowComparison implements Backfill.Target<Row> {
     private final ViewTable table;
     private final ViewBackfill rows;
     private final Consumer<Difference> differences;
-    private final IntPredicate isEnough;
-    private int compared;
+    private final long deadlineNanos;
+    private boolean hasCompared;
 
     /**
      * A stored value that this release doesn't compute.
@@ -48,24 +41,19 @@ final class RowComparison implements Backfill.Target<Row> {
      */
     record Difference(String key, String column, boolean mayBeOrder) {}
 
-    /** {@code isEnough} gets the number of rows compared so far. */
+    /** After the first batch, the pass ends at the deadline, which is in {@link System#nanoTime}. */
     RowComparison(
             DatabaseConnection connection,
             KeyType<?> key,
             ViewTable table,
             ViewStore.RowSource source,
             Consumer<Difference> differences,
-            IntPredicate isEnough) {
+            long deadlineNanos) {
         this.connection = connection;
         this.table = table;
         this.differences = differences;
-        this.isEnough = isEnough;
+        this.deadlineNanos = deadlineNanos;
         rows = new ViewBackfill(connection, key, table, source);
-    }
-
-    @Override
-    public String candidates() {
-        return CANDIDATES.formatted(table.placeholder(), table.rowVersion());
     }
 
     @Override
@@ -94,7 +82,7 @@ final class RowComparison implements Backfill.Target<Row> {
                                 IterationOrder.explains(row.getString(3), row.getString(4), row.getString(5))),
                         rows.parameters(batch).toArray())
                 .forEach(differences);
-        compared += batch.size();
+        hasCompared = true;
         return 0;
     }
 
@@ -105,6 +93,6 @@ final class RowComparison implements Backfill.Target<Row> {
 
     @Override
     public boolean isDone() {
-        return isEnough.test(compared);
+        return hasCompared && System.nanoTime() - deadlineNanos > 0;
     }
 }

@@ -88,13 +88,8 @@ final class SpotCheck {
                 firstKey);
         var differences = new ArrayList<Difference>();
         long deadline = System.nanoTime() + MAX_TIME.toNanos();
-        var comparison = new RowComparison(
-                connection,
-                key,
-                table,
-                unlistedOnFailure(source),
-                differences::add,
-                rows -> rows > 0 && System.nanoTime() - deadline > 0);
+        var comparison =
+                new RowComparison(connection, key, table, unlistedOnFailure(source), differences::add, deadline);
         try {
             new Backfill<>(connection, comparison).checkEach(sample);
         } catch (StateException e) { // the actors report it when they are activated

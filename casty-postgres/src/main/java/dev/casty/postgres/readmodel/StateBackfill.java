@@ -74,13 +74,8 @@ public final class StateBackfill implements Backfill.Target<StateBackfill.Row> {
 
     private long run(String since) throws SQLException {
         var pass = new Backfill<>(connection, this);
-        pass.checkAll("", since);
+        new ActorScan(connection, "SELECT key, changed_at::text, NULL::text FROM changed", pass).checkAll("", since);
         return pass.written();
-    }
-
-    @Override
-    public String candidates() {
-        return "SELECT key, changed_at::text, NULL::text FROM changed";
     }
 
     @Override

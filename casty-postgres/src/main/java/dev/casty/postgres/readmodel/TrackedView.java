@@ -8,7 +8,6 @@ import dev.casty.postgres.database.ViewTable;
 import dev.casty.runtime.storage.readmodel.Omissions;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
-import dev.casty.spi.ViewSelection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,6 @@ final class TrackedView implements Upkeep.Derived {
     private final Catalog catalog;
     private final ViewChecks checks;
     private final Omissions omissions;
-    private final ViewAudit audit;
     private final SpotCheck spotCheck;
     private final Map<Upkeep.Need, String> failures = new ConcurrentHashMap<>();
 
@@ -59,7 +57,6 @@ final class TrackedView implements Upkeep.Derived {
         this.catalog = catalog;
         this.checks = checks;
         parts = new ViewParts(table);
-        audit = new ViewAudit(key, table);
         spotCheck = new SpotCheck(key, table);
         omissions = new Omissions(name(), InstantSource.system());
     }
@@ -84,15 +81,6 @@ final class TrackedView implements Upkeep.Derived {
     @Nullable
     String failure() {
         return failures.values().stream().findAny().orElse(null);
-    }
-
-    ViewAudit audit() {
-        return audit;
-    }
-
-    /** Returns whether no process has ever registered another meaning for the values that a query depends on. */
-    boolean knowsOneMeaning(DatabaseConnection connection, ViewSelection selection) throws SQLException {
-        return !parts.areContradicted(registry.allParts(connection, parts.subject()), selection);
     }
 
     boolean isStarted() {
@@ -141,9 +129,6 @@ final class TrackedView implements Upkeep.Derived {
         if (needs.isEmpty() && isComplete && !retried.containsAll(omitted)) {
             needs.add(Upkeep.Need.RECENT_CHANGES);
         }
-        if (audit.isDue()) {
-            needs.add(Upkeep.Need.AUDIT);
-        }
         if (isComplete && spotCheck.isDue()) {
             needs.add(Upkeep.Need.SPOT_CHECK);
         }
@@ -152,10 +137,7 @@ final class TrackedView implements Upkeep.Derived {
 
     @Override
     public void backfill(DatabaseConnection connection, Upkeep.Need need) throws SQLException {
-        if (need == Upkeep.Need.AUDIT) {
-            audit.compareAll(connection, Objects.requireNonNull(source, "source"));
-            return;
-        } else if (need == Upkeep.Need.SPOT_CHECK) {
+        if (need == Upkeep.Need.SPOT_CHECK) {
             spotCheck.run(connection, Objects.requireNonNull(source, "source"));
             return;
         }

@@ -36,8 +36,6 @@ final class Upkeep implements AutoCloseable {
     enum Need {
         RECENT_CHANGES,
         ALL_ACTORS,
-        /** The full comparison of a {@link ViewAudit}. */
-        AUDIT,
         SPOT_CHECK;
 
         static Set<Need> of(List<ViewRegistry.Part> status) {

@@ -99,11 +99,12 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
      */
     long run(@Nullable String since, Omissions omissions) throws SQLException {
         var pass = new Backfill<>(connection, this);
+        var scan = new ActorScan(connection, CANDIDATES.formatted(table.placeholder(), table.rowVersion()), pass);
         for (var each : omitted(connection, table)) {
-            pass.checkOne(each);
+            scan.checkOne(each);
         }
         if (since != null) {
-            pass.checkClass(key, since);
+            scan.checkClass(key, since);
         }
         // Only now is it certain that the failures are few.
         for (var each : failed.values()) {
@@ -116,11 +117,6 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
         }
         omissions.add(failures);
         return pass.written();
-    }
-
-    @Override
-    public String candidates() {
-        return CANDIDATES.formatted(table.placeholder(), table.rowVersion());
     }
 
     @Override

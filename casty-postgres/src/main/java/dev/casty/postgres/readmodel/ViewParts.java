@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <p>A query needs the rows and its columns to exist, and their values to mean what they mean in this release. That is so if
  * all rows have this release's fingerprint ({@code #HASH}). While a release with another record runs, it is enough that both
  * agree on the view and state versions ({@code =VIEW.STATE}), and on the enum constants of the query's columns
- * ({@code COLUMN=HASH}). Earlier releases of Casty register no meanings, so a {@link ViewAudit} judges their rows.
+ * ({@code COLUMN=HASH}). Rows whose meaning was never recorded are stale, so a backfill rewrites them once.
  */
 final class ViewParts {
     private final ViewTable table;
@@ -28,22 +28,13 @@ final class ViewParts {
         allColumns = existence(all());
         subject = new ViewRegistry.Subject(
                 table.view().name(),
-                Stream.of(List.of(fingerprint), allColumns, meanings())
+                Stream.of(List.of(fingerprint), allColumns, meanings(all()))
                         .flatMap(List::stream)
                         .toList());
     }
 
     ViewRegistry.Subject subject() {
         return subject;
-    }
-
-    String fingerprint() {
-        return fingerprint;
-    }
-
-    /** Returns the parts that are complete whenever the fingerprint is. */
-    List<String> meanings() {
-        return meanings(all());
     }
 
     private int[] all() {
@@ -91,16 +82,8 @@ final class ViewParts {
         return all(status, existence(columns(selection)), condition);
     }
 
-    /** Returns whether a registered part gives the values that a query depends on another meaning. */
-    boolean areContradicted(List<String> registered, ViewSelection selection) {
-        return meanings(columns(selection)).stream().anyMatch(own -> {
-            var kind = own.substring(0, own.indexOf('=') + 1);
-            return registered.stream().anyMatch(each -> each.startsWith(kind) && !each.equals(own));
-        });
-    }
-
     /** Returns the columns of a query's filters and order. */
-    static int[] columns(ViewSelection selection) {
+    private static int[] columns(ViewSelection selection) {
         return IntStream.concat(
                         IntStream.of(selection.sortColumn()),
                         selection.filters().stream().mapToInt(ViewSelection.Filter::column))

@@ -49,13 +49,6 @@ public final class ViewRegistry {
         RETURNING part, stale_since::text, epoch, %s
         """;
 
-    /** Spares the rows that an earlier release of Casty has written a pass over all actors. */
-    private static final String INHERIT = """
-        INSERT INTO {view} (name, part, writers, checked_at, stale_since)
-        SELECT name, unnest(?::text[]), writers, checked_at, stale_since FROM {view} WHERE name = ? AND part = ?
-        ON CONFLICT DO NOTHING
-        """;
-
     private final UUID holder;
     private final String live;
     private final String foreign;
@@ -108,13 +101,7 @@ public final class ViewRegistry {
 
     /** Announces a process that is starting. */
     public void register(DatabaseConnection connection, ViewTable table) throws SQLException {
-        var parts = new ViewParts(table);
-        connection.update(
-                INHERIT,
-                parts.meanings().stream().sorted().toArray(String[]::new),
-                table.view().name(),
-                parts.fingerprint());
-        register(connection, parts.subject(), "");
+        register(connection, new ViewParts(table).subject(), "");
     }
 
     /** Unless another process is running, anything may have happened since the last check. */
@@ -155,11 +142,6 @@ public final class ViewRegistry {
     String statusQuery(String furtherColumns) {
         return "SELECT part, coalesce(stale_since, CASE WHEN " + gap + " THEN checked_at END)::text, epoch, " + foreign
                 + furtherColumns + " FROM {view} v WHERE name = ? AND part = ANY (?::text[]) ORDER BY stale_since";
-    }
-
-    /** Returns the names of the parts that any release has ever registered for a subject. */
-    List<String> allParts(DatabaseConnection connection, Subject subject) throws SQLException {
-        return connection.queryStrings("SELECT part FROM {view} WHERE name = ?", subject.name());
     }
 
     static Part part(ResultSet row) throws SQLException {

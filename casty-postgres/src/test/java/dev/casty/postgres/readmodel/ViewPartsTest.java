@@ -87,21 +87,7 @@ class ViewPartsTest {
     }
 
     @Test
-    void onlyAnotherRegisteredMeaningRulesOutTheRowsOfAnEarlierReleaseOfCasty() {
-        var byOwed = new ViewSelection(List.of(), 0, false);
-        var byStanding = new ViewSelection(List.of(), 1, false);
-        var otherState = release(1, 2, OWED, standing("GOOD", "LATE")).subject().parts();
-        var otherEnum = release(1, 1, OWED, standing("GOOD")).subject().parts();
-        assertThat(FIRST.areContradicted(List.of("", "#1", "!/debtor-a=b"), byStanding))
-                .isFalse();
-        assertThat(FIRST.areContradicted(FIRST.subject().parts(), byStanding)).isFalse();
-        assertThat(FIRST.areContradicted(otherState, byOwed)).isTrue();
-        assertThat(FIRST.areContradicted(otherEnum, byOwed)).isFalse();
-        assertThat(FIRST.areContradicted(otherEnum, byStanding)).isTrue();
-    }
-
-    @Test
-    void theSameViewOnAnEarlierReleaseOfCastyStopsNoQuery() {
+    void rowsWithoutARecordedMeaningAreUsableOnlyWithTheSameFingerprint() {
         var fingerprint = "#" + "1 [owed:Long[], standing:String[GOOD, LATE]]".hashCode();
         assertThat(usable(FIRST, List.of("", "owed_int8", "standing_text", fingerprint)))
                 .containsExactly(-1, 0, 1);

@@ -246,50 +246,18 @@ class ViewDeploymentsTest {
     }
 
     @Test
-    void anUpgradeOfCastyAnswersFromRightRowsWhileTheyAreRewritten() throws SQLException {
+    void rowsWithoutARecordedMeaningAreRewrittenBeforeAQueryUsesThem() {
         deploy(first, run -> run.apply("fill 5"));
         deploy(migrated, run -> run.apply("count Rome!"));
-        // Preview 4 registers no meanings, and its fingerprint lacks the state version.
         schema.execute("DELETE FROM casty_view WHERE part ~ '[#=]';"
                 + " UPDATE casty_actor SET changed_at = changed_at - interval '1 hour';"
-                + " UPDATE casty_rows_member SET version = 0, changed_at = changed_at - interval '1 hour'");
-        try (var blocker = schema.connect();
-                var statement = blocker.createStatement()) {
-            statement.execute("BEGIN; SELECT FROM casty_rows_member FOR UPDATE");
-            deploy(migrated, run -> assertThat(run.apply("count Rome!")).isEqualTo("5"));
-        }
-        schema.execute("UPDATE casty_rows_member SET city_text = 'Oslo' WHERE key = '/member-3'");
-        deploy(migrated, run -> assertThat(run.apply("count Rome!")).isEqualTo("5"));
-    }
+                + " UPDATE casty_rows_member SET version = 0, changed_at = changed_at - interval '1 hour';"
+                + " UPDATE casty_rows_member SET city_text = 'Oslo' WHERE key = '/member-3'");
 
-    @Test
-    void duringAnUpgradeOfCastyOnlyRowsThatDifferStopAQuery() {
-        try (var old = node(first)) {
-            List.of("fill 10", "count Rome").forEach(each -> first.run(old, each));
-            // Like a node of Preview 4, the old node registers no meanings.
-            schema.execute("""
-                CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$ BEGIN
-                    RETURN CASE WHEN new.writers <@ (SELECT writers FROM casty_view WHERE part = 'upper_text')
-                        THEN NULL ELSE new END;
-                END $$;
-                CREATE TRIGGER skip BEFORE INSERT ON casty_view FOR EACH ROW WHEN (new.part ~ '=') EXECUTE FUNCTION skip();
-                DELETE FROM casty_view WHERE part ~ '=';
-                UPDATE casty_actor SET changed_at = changed_at - interval '1 hour'
-                """);
-            try (var otherRecord = node(second)) {
-                assertThat(second.run(otherRecord, "count Rome")).isEqualTo("10");
-                schema.execute(
-                        "UPDATE casty_rows_member SET city_text = 'Oslo', version = 0 WHERE key = 'shared:/member-3'");
-                await().atMost(TIMEOUT)
-                        .untilAsserted(() -> assertThatThrownBy(() -> second.run(otherRecord, "count Rome"))
-                                .hasMessageContaining("Finish the deployment"));
-            }
-            schema.execute("UPDATE casty_rows_member SET city_text = 'Rome'; DELETE FROM casty_view WHERE part ~ '='");
-            try (var otherState = node(migrated)) {
-                assertThatThrownBy(() -> migrated.run(otherState, "count Rome!"))
-                        .hasMessageContaining("Finish the deployment");
-            }
-        }
+        deploy(migrated, run -> assertThat(run.apply("count Rome!")).isEqualTo("5"));
+
+        assertThat(schema.strings("SELECT key FROM casty_rows_member WHERE version = 0"))
+                .isEmpty();
     }
 
     private static List<String> warnings(ActorSystem system) {
