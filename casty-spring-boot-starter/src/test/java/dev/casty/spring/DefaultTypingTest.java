@@ -74,7 +74,7 @@ class DefaultTypingTest {
     }
 
     @Test
-    void aRecoveredRecordThatAnEarlierReleaseHasCachedIsReadBack() {
+    void aRecoveredRecordThatWasCachedWithTheNameOfItsListClassIsReadBack() {
         var cached = """
             {"articles":["dev.casty.runtime.durable.tracked.watched.WatchedList",["teapot"]]}\
             """;

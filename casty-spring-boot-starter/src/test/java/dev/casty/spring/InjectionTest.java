@@ -216,12 +216,12 @@ class InjectionTest {
     }
 
     @Test
-    void anActorFromAnEarlierReleaseIsInjectedByTypeAndName() {
+    void aConstructorThatSpringCannotSeeIsInjectedByTypeAndName() {
         var provider = new BeanProvider(context.getBeanFactory());
 
-        assertThat(provider.provide(new Requirement<>("Old", "bank", Bank.class, "", false)))
+        assertThat(provider.provide(new Requirement<>("Hidden", "bank", Bank.class, "", false)))
                 .isSameAs(context.getBean("live"));
-        assertThat(provider.provide(new Requirement<>("Old", "bank", Bank.class, "sandbox", false)))
+        assertThat(provider.provide(new Requirement<>("Hidden", "bank", Bank.class, "sandbox", false)))
                 .isSameAs(context.getBean("sandbox"));
     }
 

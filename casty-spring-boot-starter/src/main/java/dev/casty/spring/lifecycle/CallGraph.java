@@ -2,6 +2,15 @@ package dev.casty.spring.lifecycle;
 
 import dev.casty.ActorRef;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,14 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.Handle;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,7 +57,7 @@ final class CallGraph {
 
     private record Call(Class<?> owner, String name) {}
 
-    private record Reference(String owner, String name) {}
+    private record Reference(ClassDesc owner, String name) {}
 
     CallGraph(List<Class<?>> beanClasses) {
         this.beanClasses = beanClasses;
@@ -106,8 +109,7 @@ final class CallGraph {
         implementations.forEach(each -> next.add(new Call(each, call.name())));
         for (var type : withSupertypes(owner)) {
             for (var each : referencesOf(type, call.name())) {
-                next.add(new Call(
-                        ClassUtils.forName(each.owner().replace('/', '.'), type.getClassLoader()), each.name()));
+                next.add(new Call(load(each.owner(), type), each.name()));
             }
         }
         return true;
@@ -143,48 +145,42 @@ final class CallGraph {
 
     /** Returns the methods that a class's own methods with a name call or refer to, including their lambdas. */
     private static Set<Reference> referencesOf(Class<?> type, String method) throws IOException {
-        var references = new HashSet<Reference>();
-        var collector = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-            @Override
-            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-                references.add(new Reference(owner, name));
-            }
-
-            @Override
-            public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-                if (descriptor.startsWith("L") && (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC)) {
-                    references.add(new Reference(descriptor.substring(1, descriptor.length() - 1), FIELD_VALUE));
-                }
-            }
-
-            @Override
-            public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-                for (var each : arguments) {
-                    if (each instanceof Handle target) {
-                        references.add(new Reference(target.getOwner(), target.getName()));
-                    }
-                }
-            }
-        };
-        try (var code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
-            if (code == null) {
+        try (var file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+            if (file == null) {
                 throw new IOException(type + " has no class file");
             }
-            new ClassReader(code)
-                    .accept(
-                            new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-                                @Override
-                                public @Nullable MethodVisitor visitMethod(
-                                        int access,
-                                        String name,
-                                        String descriptor,
-                                        @Nullable String signature,
-                                        String @Nullable [] exceptions) {
-                                    return name.equals(method) ? collector : null;
-                                }
-                            },
-                            ClassReader.SKIP_DEBUG);
+            return ClassFile.of().parse(file.readAllBytes()).methods().stream()
+                    .filter(each -> each.methodName().equalsString(method))
+                    .flatMap(each -> each.code().stream())
+                    .flatMap(CodeModel::elementStream)
+                    .flatMap(CallGraph::referencesOf)
+                    .collect(Collectors.toSet());
         }
-        return references;
+    }
+
+    private static Stream<Reference> referencesOf(CodeElement element) {
+        return switch (element) {
+            case InvokeInstruction call ->
+                Stream.of(new Reference(call.owner().asSymbol(), call.name().stringValue()));
+            case FieldInstruction field
+            when readsObject(field) -> Stream.of(new Reference(field.typeSymbol(), FIELD_VALUE));
+            case InvokeDynamicInstruction site ->
+                site.bootstrapArgs().stream()
+                        .flatMap(each -> each instanceof DirectMethodHandleDesc target
+                                ? Stream.of(new Reference(target.owner(), target.methodName()))
+                                : Stream.empty());
+            default -> Stream.empty();
+        };
+    }
+
+    private static boolean readsObject(FieldInstruction field) {
+        return (field.opcode() == Opcode.GETFIELD || field.opcode() == Opcode.GETSTATIC)
+                && field.typeSymbol().isClassOrInterface();
+    }
+
+    private static Class<?> load(ClassDesc type, Class<?> user) throws ClassNotFoundException {
+        var descriptor = type.descriptorString().replace('/', '.');
+        return ClassUtils.forName(
+                type.isArray() ? descriptor : descriptor.substring(1, descriptor.length() - 1), user.getClassLoader());
     }
 }

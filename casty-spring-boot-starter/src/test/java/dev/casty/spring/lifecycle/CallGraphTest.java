@@ -26,6 +26,7 @@ class CallGraphTest {
         TransactionTemplate transactions;
         Helper helper;
         PrintWriter writer;
+        String[] names;
 
         void onlyItsOwnData() {
             transactions.executeWithoutResult(status -> clear());
@@ -37,6 +38,18 @@ class CallGraphTest {
 
         void lambda() {
             collected.forEach(each -> system.health());
+        }
+
+        void methodReference() {
+            collected.forEach(this::report);
+        }
+
+        void report(String item) {
+            system.health();
+        }
+
+        void arrays() {
+            names = names.clone();
         }
 
         void storedFunction() {
@@ -68,7 +81,9 @@ class CallGraphTest {
     @ParameterizedTest
     @CsvSource({
         "onlyItsOwnData,false",
+        "arrays,false",
         "lambda,true",
+        "methodReference,true",
         "libraryObject,true",
         "storedFunction,true",
         "storedCallback,true",
