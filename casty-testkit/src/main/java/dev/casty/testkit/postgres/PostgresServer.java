@@ -2,9 +2,6 @@ package dev.casty.testkit.postgres;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,13 +9,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary PostgreSQL server for a test, which listens on a free loopback port and keeps its files in a temporary
  * directory. The test can kill, pause and restart it to inject faults. This class is not thread-safe.
+ *
+ * <p>The port is reserved until {@link #close}, so no other {@code PostgresServer} on the machine takes it while this
+ * one is starting or down.
  *
  * <p>The server runs with {@code fsync=off} unless it is started with {@code fsync=on}. Committed transactions
  * therefore survive {@link #kill}, but not a crash of the machine.
@@ -41,11 +40,11 @@ public final class PostgresServer implements AutoCloseable {
 
     private final Path binaries;
     private final Path directory;
-    private final int port;
+    private final ReservedPort port;
     private final List<String> settings;
     private @Nullable Process process;
 
-    private PostgresServer(Path binaries, Path directory, int port, List<String> settings) {
+    private PostgresServer(Path binaries, Path directory, ReservedPort port, List<String> settings) {
         this.binaries = binaries;
         this.directory = directory;
         this.port = port;
@@ -80,7 +79,7 @@ public final class PostgresServer implements AutoCloseable {
                 var users = directory.getFileSystem().getUserPrincipalLookupService();
                 Files.setOwner(directory, users.lookupPrincipalByName(user()));
             }
-            var server = new PostgresServer(binaries, directory, freePort(), settings);
+            var server = new PostgresServer(binaries, directory, ReservedPort.any(), settings);
             Runtime.getRuntime().addShutdownHook(new Thread(server::kill));
             return server;
         } catch (IOException e) {
@@ -102,7 +101,7 @@ public final class PostgresServer implements AutoCloseable {
     public void follow(PostgresServer primary) {
         kill();
         delete(Path.of(data()));
-        var source = "host=127.0.0.1 port=" + primary.port + " user=casty";
+        var source = "host=127.0.0.1 port=" + primary.port.number() + " user=casty";
         execute("pg_basebackup", "-d", source, "-D", data(), "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
         startAgain();
     }
@@ -110,19 +109,6 @@ public final class PostgresServer implements AutoCloseable {
     /** Promotes this standby to a primary, and waits until it accepts writes. */
     public void promote() {
         execute("pg_ctl", "promote", "-D", data(), "--wait");
-    }
-
-    /** Below the ephemeral range, so that no connection or other server is assigned the port while this one is down. */
-    private static int freePort() throws IOException {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 17_000);
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException inUse) {
-                // try another port
-            }
-        }
-        throw new BindException("found no free port for PostgreSQL");
     }
 
     private void execute(String program, String... arguments) {
@@ -187,7 +173,7 @@ public final class PostgresServer implements AutoCloseable {
     public void startAgain() {
         try {
             var arguments = new ArrayList<>(
-                    List.of("-D", data(), "-p", "" + port, "-h", "127.0.0.1", "-k", "", "-c", "fsync=off"));
+                    List.of("-D", data(), "-p", "" + port.number(), "-h", "127.0.0.1", "-k", "", "-c", "fsync=off"));
             settings.forEach(each -> arguments.addAll(List.of("-c", each)));
             var started = run("postgres", arguments.toArray(String[]::new));
             process = started;
@@ -231,7 +217,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Returns the JDBC URL of the database. It includes the user, who needs no password. */
     public String url() {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=casty";
+        return "jdbc:postgresql://127.0.0.1:" + port.number() + "/postgres?user=casty";
     }
 
     /** Kills the server and its child processes with {@code SIGKILL}, and blocks until they have exited. */
@@ -296,10 +282,11 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Kills the server and deletes its files. */
+    /** Kills the server, releases its port and deletes its files. */
     @Override
     public void close() {
         kill();
+        port.close();
         delete(directory);
     }
 
