@@ -53,11 +53,6 @@ final class MemoryRequests {
             private volatile LongSupplier expiredUpToMillis = () -> Long.MIN_VALUE;
 
             @Override
-            public boolean isEnabled() {
-                return true;
-            }
-
-            @Override
             public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {
                 return CompletableFuture.completedFuture(
                         MemoryRequests.this.find(actor, id, expiredUpToMillis.getAsLong()));

@@ -242,10 +242,6 @@ final class SimulatedDatabase {
         public RequestStore requestStore() {
             var store = Objects.requireNonNull(ReadModels.of(delegate).requestStore(), "requests");
             return new RequestStore() {
-                @Override
-                public boolean isEnabled() {
-                    return store.isEnabled();
-                }
 
                 @Override
                 public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {

@@ -18,11 +18,6 @@ import java.util.function.LongSupplier;
 record PostgresRequests(GroupCommitWriter writer, RequestPurger purger, Query.Context context) implements RequestStore {
 
     @Override
-    public boolean isEnabled() {
-        return true;
-    }
-
-    @Override
     public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {
         var query = new RequestQuery(actor, id, context);
         writer.read(query);

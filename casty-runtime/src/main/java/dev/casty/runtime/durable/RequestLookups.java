@@ -77,11 +77,6 @@ public final class RequestLookups {
         this.appender = appender;
     }
 
-    /** Whether answered requests can be stored as rows now. */
-    public boolean isEnabled() {
-        return store.isEnabled();
-    }
-
     /** Returns the name under which the actor's rows are stored. */
     public String storedPath() {
         return storedPath;
@@ -103,7 +98,7 @@ public final class RequestLookups {
     }
 
     private boolean needsLookup(RequestAttempt attempt) {
-        return attempt.tag().kind() == RequestTag.Kind.ID && store.isEnabled();
+        return attempt.tag().kind() == RequestTag.Kind.ID;
     }
 
     private Lookup newLookup(String id, Object inEpoch, boolean isRepeated) {
@@ -158,7 +153,7 @@ public final class RequestLookups {
     /** Starts the lookup of a transaction's id, or returns null if that is not possible yet. Thread-safe. */
     public @Nullable CompletableFuture<?> startAhead(String id) {
         var current = epoch;
-        if (current == null || !store.isEnabled()) {
+        if (current == null) {
             return null;
         }
         var lookup = newLookup(id, current, false);

@@ -135,10 +135,6 @@ class RequestLookupsTest {
     }
 
     private final class Store implements RequestStore {
-        @Override
-        public boolean isEnabled() {
-            return true;
-        }
 
         @Override
         public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {

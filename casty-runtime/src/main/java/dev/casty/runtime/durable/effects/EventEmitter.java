@@ -50,7 +50,7 @@ public final class EventEmitter {
                             stored.type(),
                             stored.signature(),
                             stored.bytes()),
-                    isLoggedForever() && excludesEarlierReleases());
+                    isLoggedForever() && hasRequestTable());
             activation.system.eventLogged();
         }
         activation.count(Count.EMITTED_EVENTS);
@@ -71,10 +71,9 @@ public final class EventEmitter {
         return retention != null && retention.toMillis() == Long.MAX_VALUE;
     }
 
-    /** Whether the storage has a format that is refused by the releases that expect all events in the state. */
-    private boolean excludesEarlierReleases() {
-        var requests = activation.persistence.lookups();
-        return requests != null && requests.isEnabled();
+    /** Whether the journal keeps an actor's request ids outside its state. Otherwise the state has its events too. */
+    private boolean hasRequestTable() {
+        return activation.persistence.lookups() != null;
     }
 
     private void trimBacklog() {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an actor's answered {@code once(id)} requests in the journal's table of requests, if there is one. A class that sets
- * a count keeps them in its state, where they are evicted in order. Both places are always consulted, because an earlier
- * release may have used the other one. Confined to the actor's thread.
+ * a count keeps them in its state, where they are evicted in order. Both places are always consulted, because the
+ * class or the journal may have changed since an id was stored. Confined to the actor's thread.
  */
 final class RequestIds {
     /** So few recent ids may wait for the next request to remove them. */
@@ -33,12 +33,12 @@ final class RequestIds {
 
     /** Whether new ids go into the table. */
     boolean areRows() {
-        return lookups != null && lookups.isEnabled() && !activation.type().hasRequestCount();
+        return lookups != null && !activation.type().hasRequestCount();
     }
 
     /** Whether the actor has rows that can't be read, because its state was copied or the journal was wrapped. */
     boolean areOutOfReach() {
-        return activation.parts.requests().hasRows() && (lookups == null || !lookups.isEnabled());
+        return activation.parts.requests().hasRows() && lookups == null;
     }
 
     /**

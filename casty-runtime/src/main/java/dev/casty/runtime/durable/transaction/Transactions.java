@@ -135,8 +135,7 @@ public final class Transactions {
     }
 
     boolean hasRequestTable() {
-        var requests = ReadModels.of(journal()).requestStore();
-        return requests != null && requests.isEnabled();
+        return ReadModels.of(journal()).requestStore() != null;
     }
 
     // ---- telemetry

@@ -13,12 +13,6 @@ import java.util.function.LongSupplier;
  */
 public interface RequestStore {
     /**
-     * Whether the journal can store rows now. That may change while it is open. If an actor has rows, this returns true
-     * before a read of its state completes.
-     */
-    boolean isEnabled();
-
-    /**
      * Looks up a request. Returns immediately, and the future's callbacks must not block.
      *
      * <p>The result reflects every commit of this process whose receipt was completed before this call, even with an

@@ -40,27 +40,27 @@ import org.junit.jupiter.api.Test;
 /** Readers get the same events from the event log as from a state that stores them. */
 @Slow
 class LoggedEventReadersTest {
-    /** An in-memory database that either admits earlier releases, so that states store their events, or doesn't. */
+    /** An in-memory database that may hide its table of requests, so that states store their events. */
     private static final class Database implements Journal {
         private final SharedMemoryJournal tables = new SharedMemoryJournal();
-        private final BooleanSupplier admitsEarlierReleases;
+        private final BooleanSupplier hidesRequests;
         private @Nullable OpenJournal opened;
         private boolean isLogDown;
         private int logReads;
 
-        Database(BooleanSupplier admitsEarlierReleases) {
-            this.admitsEarlierReleases = admitsEarlierReleases;
+        Database(BooleanSupplier hidesRequests) {
+            this.hidesRequests = hidesRequests;
         }
 
         @Override
         public OpenJournal open() {
             var open = tables.open();
             opened = open;
-            boolean admits = admitsEarlierReleases.getAsBoolean();
+            boolean hides = hidesRequests.getAsBoolean();
             return new ForwardingJournal(open) {
                 @Override
                 public @Nullable RequestStore requestStore() {
-                    return admits ? null : super.requestStore();
+                    return hides ? null : super.requestStore();
                 }
 
                 @Override

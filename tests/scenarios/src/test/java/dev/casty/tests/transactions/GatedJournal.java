@@ -78,11 +78,6 @@ final class GatedJournal extends ForwardingJournal implements CommitJournal {
             }
 
             @Override
-            public boolean isEnabled() {
-                return true;
-            }
-
-            @Override
             public List<RequestRow> sample(String actor) {
                 return store.sample(actor);
             }

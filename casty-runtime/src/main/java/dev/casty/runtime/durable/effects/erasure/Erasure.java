@@ -64,7 +64,7 @@ public final class Erasure implements Rewrite {
             eraseCopies(copies);
         }
         var lookups = activation.persistence.lookups();
-        if (lookups != null && lookups.isEnabled()) {
+        if (lookups != null) {
             activation.persistence.awaitWrites();
             lookups.erase();
         }

@@ -203,11 +203,6 @@ final class FlakyJournal implements Journal {
             }
 
             @Override
-            public boolean isEnabled() {
-                return store.isEnabled();
-            }
-
-            @Override
             public List<RequestRow> sample(String actor) {
                 return store.sample(actor);
             }
