@@ -13,6 +13,8 @@ import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.tool.live.LiveCommand;
+import dev.casty.journal.tool.live.LiveSyntax;
+import dev.casty.journal.tool.syntax.Arguments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -95,7 +97,8 @@ class BackupTest {
         var out = new ByteArrayOutputStream();
         try (var dashboard =
                 Dashboard.builder().bind("localhost", 0).operator("ada", TOKEN).start(system)) {
-            var command = new LiveCommand(List.of("backup", dashboard.address().toString(), directory), environment);
+            var args = List.of("backup", dashboard.address().toString(), directory);
+            var command = Arguments.parse(LiveSyntax.spec(), args, parsed -> new LiveCommand(parsed, environment));
             int status = command.run(new PrintStream(out, true, StandardCharsets.UTF_8));
             return out.toString(StandardCharsets.UTF_8) + "exit status " + status;
         }
