@@ -162,11 +162,12 @@ class CallsTest {
     }
 
     @Test
-    void aRunningCallerSoonFetchesAReplyThatAnOlderVersionHasNotAnnounced() {
+    void anActivatedCallerAsksForAReplyWhoseStoredPromiseMayBeLost() {
         run(Step.HOLD);
         simulation.advance(Duration.ofSeconds(1));
         simulation.close();
         OlderRelease.forgetCallers(journal, "/wallet");
+        OlderRelease.datePromises(journal, "/payer", 0);
 
         try (var later = Simulation.seeded(2, journal)
                 .provide(Wallet.Faults.class, walletFaults)
