@@ -96,7 +96,8 @@ public final class Dashboard implements AutoCloseable {
          * Serves the dashboard over HTTPS instead of HTTP. The files are read once, when the dashboard starts.
          *
          * @param certificate a PEM file with the server's certificate, followed by any intermediate certificates
-         * @param key a PEM file with the private key in PKCS #8 format, which must not be password-protected
+         * @param key a PEM file with the private key in PKCS #8 format, which must not be password-protected. If it
+         *     belongs to another certificate, the dashboard starts, but every handshake fails
          */
         public Builder tls(Path certificate, Path key) {
             this.certificate = Objects.requireNonNull(certificate, "certificate");

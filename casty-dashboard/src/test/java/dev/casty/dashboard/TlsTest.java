@@ -8,7 +8,6 @@ import dev.casty.cluster.certificates.CertificateAuthority;
 import dev.casty.cluster.certificates.Credentials;
 import dev.casty.cluster.certificates.HostName;
 import dev.casty.cluster.certificates.Validity;
-import dev.casty.depth.CapturedLog;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard over HTTPS. */
 class TlsTest {
-    private static final String WARNING = "failed a test of its TLS handshake";
-
     private final Validity validity =
             new Validity(Instant.now().minus(Duration.ofDays(1)), Instant.now().plus(Duration.ofDays(1)));
     private final CertificateAuthority authority = CertificateAuthority.create("shop", validity);
@@ -46,25 +43,21 @@ class TlsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CERTIFICATE", "X509 CERTIFICATE", "TRUSTED CERTIFICATE"})
     void aClientThatTrustsTheAuthorityIsServed(String label) throws Exception {
-        try (var log = new CapturedLog();
-                var dashboard = start(own.certificatePem().replace("CERTIFICATE-", label + "-"), own.keyPem());
+        try (var dashboard = start(own.certificatePem().replace("CERTIFICATE-", label + "-"), own.keyPem());
                 var client = HttpClient.newBuilder().sslContext(trusting()).build()) {
             var response =
                     client.send(HttpRequest.newBuilder(dashboard.address()).build(), BodyHandlers.ofString());
 
             assertThat(dashboard.address()).hasScheme("https");
             assertThat(response.statusCode()).isEqualTo(200);
-            assertThat(log.messages()).noneMatch(each -> each.contains(WARNING));
         }
     }
 
     @Test
-    void theKeyOfAnotherCertificateIsReported() throws IOException {
-        try (var log = new CapturedLog()) {
-            start(own.certificatePem(), issue().keyPem()).close();
-
-            assertThat(log.messages()).anySatisfy(each -> assertThat(each).contains(WARNING, "node.key", "node.pem"));
-        }
+    void aFileWithoutACertificateFailsTheStart() {
+        assertThatThrownBy(() -> start(own.keyPem(), own.keyPem()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("node.pem");
     }
 
     @Test

@@ -56,10 +56,7 @@ final class PrivateKeyPem {
         var text = new String(pem, StandardCharsets.ISO_8859_1);
         var block = BLOCK.matcher(text);
         if (!block.find()) {
-            throw new UnusableKeyException(
-                    text.contains("PRIVATE KEY-")
-                            ? "the key lacks its BEGIN or END line"
-                            : "the key file contains no private key");
+            throw new UnusableKeyException("the file contains no private key in PEM format");
         }
         var kind = block.group(1);
         var content = block.group(2);

@@ -14,7 +14,6 @@ record TlsFiles(PemFile certificate, PemFile key, PemFile authority) {
         try {
             return new PemFile(key.path(), new String(PrivateKeyPem.toPkcs8(key.bytes()), StandardCharsets.ISO_8859_1));
         } catch (PrivateKeyPem.UnusableKeyException e) {
-            key.requirePem("pkey");
             throw new TlsFileException(key.path(), String.valueOf(e.getMessage()), e);
         }
     }

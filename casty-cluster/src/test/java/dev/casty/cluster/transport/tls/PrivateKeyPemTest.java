@@ -119,7 +119,7 @@ class PrivateKeyPemTest {
                     .hasMessageContaining("openssl pkcs8 -topk8 -nocrypt");
         }
         assertThatThrownBy(() -> PrivateKeyPem.toPkcs8(bytes(pem("CERTIFICATE", new byte[100]))))
-                .hasMessage("the key file contains no private key");
+                .hasMessage("the file contains no private key in PEM format");
     }
 
     @Test

@@ -52,12 +52,12 @@ class TlsFilesTest {
     }
 
     private enum Damage {
-        EMPTY(text -> "\n", "the file is empty"),
-        UTF_16(text -> new String(("\ufeff" + text).getBytes(UTF_16LE), ISO_8859_1), "UTF-16"),
-        DER(text -> new String(Base64.getMimeDecoder().decode(bodyOf(text)), ISO_8859_1), "-inform DER"),
-        ESCAPED(text -> text.replace("\n", "\\n"), "in place of line breaks"),
-        WITHOUT_LABELS(TlsFilesTest::bodyOf, "no line that starts with -----BEGIN"),
-        TRUNCATED(text -> text.substring(0, text.length() / 2), "END line"),
+        EMPTY(text -> "\n", "in PEM format"),
+        UTF_16(text -> new String(("\ufeff" + text).getBytes(UTF_16LE), ISO_8859_1), "in PEM format"),
+        DER(text -> new String(Base64.getMimeDecoder().decode(bodyOf(text)), ISO_8859_1), "in PEM format"),
+        ESCAPED(text -> text.replace("\n", "\\n"), "in PEM format"),
+        WITHOUT_LABELS(TlsFilesTest::bodyOf, "in PEM format"),
+        TRUNCATED(text -> text.substring(0, text.length() / 2), "in PEM format"),
         LINE_MISSING(text -> text.replaceFirst("\n.*\n", "\n"), "is corrupt");
 
         @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -143,7 +143,7 @@ class TlsFilesTest {
     void aKeyInPlaceOfTheCertificateIsNamed() throws IOException {
         write(files.certificate(), read(files.key()));
 
-        assertBlames(files.certificate(), "no certificate, but a private key");
+        assertBlames(files.certificate(), "no certificate in PEM format");
     }
 
     @Test

@@ -224,7 +224,8 @@ class TlsTest {
 
         assertThatThrownBy(() -> node(nothing))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(files.resolve("a.pem") + ": the file does not exist");
+                .hasMessageContaining(
+                        files.resolve("a.pem") + ": the file can't be read: java.nio.file.NoSuchFileException");
     }
 
     @Test
