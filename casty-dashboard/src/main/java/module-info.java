@@ -2,11 +2,10 @@
 module dev.casty.dashboard {
     requires transitive dev.casty;
     requires static transitive org.jspecify;
-    requires com.fasterxml.jackson.core;
     requires io.netty.handler;
     requires jdk.httpserver;
     requires org.slf4j;
-    requires preact;
+    requires tools.jackson.core;
 
     exports dev.casty.dashboard;
 }

@@ -36,7 +36,7 @@ class CrowdedPageTest {
             PAGE.awaitText("1 to 50 of " + all, "/zebra");
             PAGE.screenshot("crowded");
 
-            PAGE.browser().press("/");
+            PAGE.browser().type("/");
             PAGE.browser().type("worker-" + (WORKERS - 1));
             PAGE.awaitText("1 to 1 of 1", "/worker-" + (WORKERS - 1));
         }

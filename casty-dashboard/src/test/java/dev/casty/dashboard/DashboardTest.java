@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import dev.casty.depth.Browser;
 import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import java.io.IOException;
@@ -57,12 +56,11 @@ class DashboardTest {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    @SuppressWarnings("unchecked") // JSON objects have string keys
     private static Map<String, Object> view(String path) {
         try {
             var response = get(dashboard, "/api/" + path);
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-            return (Map<String, Object>) Browser.read(response.body());
+            return Responses.object(response.body());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -4,7 +4,6 @@ import dev.casty.depth.Browser;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.ConnectException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Stages five minutes of traffic with a payment outage, and saves the overview: {@code GuidePicture docs/dashboard.webp}. */
@@ -14,7 +13,7 @@ final class GuidePicture {
     private GuidePicture() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        try (var browser = Browser.start(Files.createTempDirectory("casty-pictures"));
+        try (var browser = Browser.start();
                 var payments = new Payments()) {
             long start = System.currentTimeMillis();
             for (int second = 0; second < SECONDS; second++) {

@@ -14,14 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.openqa.selenium.Keys;
 
 /**
- * A JUnit extension that drives dashboard pages in one browser shared by all tests. Tests are skipped if Chromium is
- * missing or with {@code -Dcasty.browser=none}. With {@code -Dcasty.browser=required}, a missing Chromium fails them.
+ * A JUnit extension that drives dashboard pages in one browser shared by all tests. Tests are skipped if Chromium or
+ * its driver is missing, which {@code -Dcasty.browser=required} makes a failure, and with {@code -Dcasty.browser=none}.
  */
 final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
-    private static final String MISSING =
-            "there is no chromium on the PATH: \"apt-get install chromium\" brings it on Debian";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path PICTURES = Path.of("target", "pictures");
 
@@ -31,23 +30,15 @@ final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
     public void beforeAll(ExtensionContext context) {
         var wanted = System.getProperty("casty.browser", "");
         if (wanted.equals("required")) {
-            assertThat(Browser.installed()).as(MISSING).isPresent();
-        } else if (wanted.equals("none") || Browser.installed().isEmpty()) {
-            var reason = wanted.equals("none") ? "no browser is wanted" : MISSING;
+            assertThat(Browser.isInstalled()).as(Browser.MISSING).isTrue();
+        } else if (wanted.equals("none") || !Browser.isInstalled()) {
+            var reason = wanted.equals("none") ? "no browser is wanted" : Browser.MISSING;
             System.out.println(context.getDisplayName() + " is skipped: " + reason);
             abort(reason);
         }
         browser = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
-                .computeIfAbsent(Browser.class, any -> start(), Browser.class);
-    }
-
-    private static Browser start() {
-        try {
-            return Browser.start(Files.createTempDirectory("casty-page"));
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+                .computeIfAbsent(Browser.class, any -> Browser.start(), Browser.class);
     }
 
     @Override
@@ -73,7 +64,7 @@ final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
 
     /** Waits for a link with this text, and clicks it. */
     void click(String text) {
-        await().atMost(TIMEOUT).alias("a link with " + text).until(() -> browser.click(text));
+        await().atMost(TIMEOUT).alias("a link with " + text).until(() -> browser.click("a[href]", text));
     }
 
     /** Waits for a button with exactly this label, and presses it. */
@@ -88,8 +79,7 @@ final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
     /** Enters a token in the confirmation dialog, and submits it. */
     void confirm(String token) {
         browser.evaluate("(input => (input.focus(), input.select()))(document.querySelector('dialog[open] input'))");
-        browser.type(token);
-        browser.press("Enter");
+        browser.type(token, Keys.ENTER);
     }
 
     /** Counts the elements that match a CSS selector. */

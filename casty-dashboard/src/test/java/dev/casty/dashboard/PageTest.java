@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
 
 /** Tests the page of a single system in a real browser. */
 @Slow
@@ -97,16 +98,16 @@ class PageTest {
     @Test
     void thePageCanBeUsedWithTheKeyboardAlone() {
         visit("overview");
-        browser.press("2");
+        browser.type("2");
         PAGE.awaitText("Actors", "of 20,00");
-        browser.press("/");
+        browser.type("/");
         browser.type("cart-ada");
         PAGE.awaitText("1 to 1 of 1");
-        browser.press("Escape");
-        browser.press("j");
-        browser.press("Enter");
+        browser.type(Keys.ESCAPE);
+        browser.type("j");
+        browser.type(Keys.ENTER);
         PAGE.awaitText("/cart-ada", "State", "History");
-        browser.press("Backspace");
+        browser.type(Keys.BACK_SPACE);
         PAGE.awaitText("1 to 1 of 1");
     }
 

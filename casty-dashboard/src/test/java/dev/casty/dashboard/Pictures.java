@@ -15,7 +15,7 @@ final class Pictures {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         var folder = Files.createDirectories(Path.of(args[1]));
-        try (var browser = Browser.start(Files.createTempDirectory("casty-pictures"))) {
+        try (var browser = Browser.start()) {
             for (int i = 2; i < args.length; i++) {
                 var parts = args[i].split("=", 3);
                 var size = parts[1].replace("d", "").split("x");

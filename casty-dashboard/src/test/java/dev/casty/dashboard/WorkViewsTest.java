@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
-import dev.casty.depth.Browser;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -68,7 +67,7 @@ class WorkViewsTest {
             var request = HttpRequest.newBuilder(from.address().resolve("/api/" + view));
             var response = http.send(request.build(), BodyHandlers.ofString());
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-            return ((Map<?, ?>) Browser.read(response.body())).get(name);
+            return Responses.object(response.body()).get(name);
         }
     }
 

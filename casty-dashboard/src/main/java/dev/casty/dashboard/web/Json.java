@@ -1,11 +1,6 @@
 package dev.casty.dashboard.web;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,6 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Serializes nested maps, collections and scalar values as JSON, and parses request bodies. */
 public final class Json {
@@ -46,20 +47,20 @@ public final class Json {
     /** Parses an object whose values are all scalars. */
     static Map<String, String> readFlatObject(byte[] body) {
         var expected = "the body must be a JSON object of strings, numbers and booleans, without duplicate names";
-        try (var in = FACTORY.createParser(body)) {
+        try (var in = FACTORY.createParser(ObjectReadContext.empty(), body)) {
             var fields = new LinkedHashMap<String, String>();
             boolean isValid = in.nextToken() == JsonToken.START_OBJECT;
-            while (isValid && in.nextToken() == JsonToken.FIELD_NAME) {
+            while (isValid && in.nextToken() == JsonToken.PROPERTY_NAME) {
                 var value = in.nextToken();
                 isValid = value.isScalarValue()
                         && value != JsonToken.VALUE_NULL
-                        && fields.put(in.currentName(), in.getText()) == null;
+                        && fields.put(in.currentName(), in.getString()) == null;
             }
             if (!isValid || in.nextToken() != null) {
                 throw new IllegalArgumentException(expected);
             }
             return fields;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(expected, e);
         }
     }
@@ -67,21 +68,19 @@ public final class Json {
     /** Returns the JSON for a value. Durations and instants are written as milliseconds. */
     public static String write(@Nullable Object value) {
         var text = new StringWriter();
-        try (var out = FACTORY.createGenerator(text)) {
+        try (var out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
             write(value, out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return text.toString();
     }
 
-    private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
+    private static void write(@Nullable Object value, JsonGenerator out) {
         switch (value) {
             case null -> out.writeNull();
             case Map<?, ?> map -> {
                 out.writeStartObject();
                 for (var each : map.entrySet()) {
-                    out.writeFieldName(String.valueOf(each.getKey()));
+                    out.writeName(String.valueOf(each.getKey()));
                     write(each.getValue(), out);
                 }
                 out.writeEndObject();

@@ -11,9 +11,6 @@ final class StaticFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** The rendering library, from its WebJar. */
-    private static final String PREACT = "META-INF/resources/webjars/preact/10.28.0/dist/preact.module.js";
-
     private StaticFiles() {}
 
     /** Returns the file at a URL path. Views need no paths of their own, because the page routes by URL fragment. */
@@ -23,8 +20,7 @@ final class StaticFiles {
         if (type == null || !name.matches("[a-z-]+\\.[a-z]+")) {
             return Response.notFound("no such page; the dashboard starts at /");
         }
-        var resource = name.equals("preact.js") ? PREACT : "dev/casty/dashboard/page/" + name;
-        try (var file = StaticFiles.class.getClassLoader().getResourceAsStream(resource)) {
+        try (var file = StaticFiles.class.getClassLoader().getResourceAsStream("dev/casty/dashboard/page/" + name)) {
             return file == null
                     ? Response.notFound("no such file: " + name)
                     : Response.of(Response.OK, type, file.readAllBytes());

@@ -78,8 +78,7 @@ function effectTiles(page) {
 
 function charts(all, events, route, now) {
   const range = timeRange(route.minutes, now);
-  // A node that runs an earlier version has no metrics.
-  const { throughput, latency, oldest } = metricCharts(all.map(({ data }) => data.metrics).filter(Boolean), range);
+  const { throughput, latency, oldest } = metricCharts(all.map(({ data }) => data.metrics), range);
   return h("div", { class: "charts" }, throughput, latency, eventChart(events, range), oldest);
 }
 

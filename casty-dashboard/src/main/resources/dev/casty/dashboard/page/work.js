@@ -1,4 +1,4 @@
-/** The overview's cards of schedules and pools. A node that runs an earlier version reports neither. */
+/** The overview's cards of schedules and pools. */
 import { place } from "./nodes.js";
 import { card, table } from "./parts.js";
 import { h } from "./preact.js";
@@ -15,7 +15,7 @@ function newest(reports) {
 }
 
 export function scheduleCard(all, now) {
-  const byName = Map.groupBy(all.flatMap(({ data }) => data.schedules ?? []), (each) => each.name);
+  const byName = Map.groupBy(all.flatMap(({ data }) => data.schedules), (each) => each.name);
   const rows = [...byName.values()].map(newest).map((each) =>
     h(
       "tr",
@@ -32,7 +32,7 @@ export function scheduleCard(all, now) {
 
 export function poolCard(all) {
   const rows = all.flatMap(({ node, data }) =>
-    (data.pools ?? []).map((each) =>
+    data.pools.map((each) =>
       h(
         "tr",
         null,

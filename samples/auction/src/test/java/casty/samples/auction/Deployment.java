@@ -28,7 +28,7 @@ final class Deployment implements AutoCloseable {
     final Browser browser;
 
     /** Starts everything except the instances, whose logs will be {@code target/NAME-*.log}. */
-    Deployment(String name) throws IOException, InterruptedException {
+    Deployment(String name) throws IOException {
         String[] options = {
             "--DATABASE=" + database.url(),
             "--payments.port=" + payments.port(),
@@ -38,7 +38,7 @@ final class Deployment implements AutoCloseable {
         first = new Instance(name + "-1", options);
         second = new Instance(name + "-2", options);
         balancer = new LoadBalancer(first.client.port(), second.client.port());
-        browser = Browser.start(Files.createTempDirectory("casty-auction"));
+        browser = Browser.start();
         browser.setViewport(1280, 900, false);
     }
 
@@ -48,9 +48,8 @@ final class Deployment implements AutoCloseable {
                 PostgresServer.MISSING);
         var wanted = System.getProperty("casty.browser", "");
         assumeTrue(
-                wanted.equals("required")
-                        || (!wanted.equals("none") && Browser.installed().isPresent()),
-                "Chromium is missing or disabled");
+                wanted.equals("required") || (!wanted.equals("none") && Browser.isInstalled()),
+                "the browser is disabled, or " + Browser.MISSING);
     }
 
     static void eventually(ThrowingRunnable assertion) {
@@ -73,15 +72,13 @@ final class Deployment implements AutoCloseable {
 
     /** Waits for an element that matches the selector and contains the text, and clicks it. */
     void click(String selector, String text) {
-        var script = "(found => (found?.click(), !!found))([...document.querySelectorAll(`%s`)].find(each =>"
-                + " each.textContent.includes(`%s`)))";
-        eventually(() -> assertThat(browser.evaluate(script.formatted(selector, text)))
+        eventually(() -> assertThat(browser.click(selector, text))
                 .as(() -> selector + " with '" + text + "' in: " + browser.text())
-                .isEqualTo(true));
+                .isTrue());
     }
 
     void type(String selector, String text) {
-        browser.evaluate("document.querySelector(`" + selector + "`).focus()");
+        browser.evaluate("document.querySelector(arguments[0]).focus()", selector);
         browser.type(text);
     }
 

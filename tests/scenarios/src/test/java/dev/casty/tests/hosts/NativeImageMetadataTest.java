@@ -1,14 +1,11 @@
 package dev.casty.tests.hosts;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,19 +43,6 @@ class NativeImageMetadataTest {
                         "META-INF/casty/actors/shop.Wallet",
                         "META-INF/casty/requiring",
                         "META-INF/casty/requiring/shop.Wallet");
-    }
-
-    @Test
-    void theDashboardIncludesTheFilesThatItLoadsFromWebJars() throws IOException {
-        var dashboard = Modules.folder("casty-dashboard");
-        var code = Files.readString(dashboard.resolve("dev/casty/dashboard/web/StaticFiles.class"), ISO_8859_1);
-
-        assertThat(Pattern.compile("META-INF/resources/[\\w./-]+")
-                        .matcher(code)
-                        .results()
-                        .map(MatchResult::group))
-                .isNotEmpty()
-                .allMatch(includedBy(dashboard));
     }
 
     private static Predicate<String> includedBy(Path module) throws IOException {
