@@ -22,12 +22,12 @@ class MainTest {
 
     @Test
     void mainPrintsWhatTheGuideShows() throws Exception {
-        Printed.expect(MainTest.class, Main::main, ORDERS.toString());
+        Printed.expect(MainTest.class, new Main()::main, ORDERS.toString());
     }
 
     @Test
     void theTotalsMatchAPlainLoopOverTheFile() throws Exception {
-        var printed = Printed.by(Main::main, ORDERS.toString());
+        var printed = Printed.by(new Main()::main, ORDERS.toString());
 
         var totals = new TreeMap<String, Long>();
         plainCarts(Files.readAllLines(ORDERS)).forEach((customer, cart) -> totals.put(customer, cart.cents()));
@@ -77,7 +77,8 @@ class MainTest {
     /** Runs the sample on these lines, with the same journal on every call. */
     private String run(String... lines) throws Exception {
         var file = Files.write(folder.resolve("orders.csv"), List.of(lines));
-        return Printed.by(Main::main, file.toString(), folder.resolve("journal").toString());
+        return Printed.by(
+                new Main()::main, file.toString(), folder.resolve("journal").toString());
     }
 
     /** Computes the same carts without actors, in whole cents. A voucher for a third fails and is skipped. */

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import casty.samples.cart.Order.Add;
-import casty.samples.cart.csv.UnreadableException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests reading the same orders in the formats that shops and spreadsheets export. */
+/** An ordinary UTF-8 file is read, and any other is refused with its line and cause. */
 class OrderFileTest {
     private static final String HEADER = "order,customer,action,article,quantity,price";
     private static final String ORDERS = """
@@ -43,9 +42,8 @@ class OrderFileTest {
                 form("CR", ORDERS.replace("\n", "\r")),
                 form("no newline at the end", ORDERS.stripTrailing()),
                 form("empty lines", ORDERS.replace("\n", "\n\n")),
-                form("empty rows", ORDERS.replace("\n", "\n,,,,,\n")),
-                form("a title and a date above the header", "Orders of the day,,,,,\n24 December,,,,,\n\n" + ORDERS),
-                form("other letters in the header", ORDERS.replace("order,customer", "ORDER, Customer ")),
+                form("a byte order mark", "\uFEFF" + ORDERS),
+                form("a price without its last zero", ORDERS.replace("12.80", "12.8")),
                 form("every cell in quotation marks", """
                     "order","customer","action","article","quantity","price"
                     "1","Zoë","add","teapot","2","1234.50"
@@ -55,7 +53,7 @@ class OrderFileTest {
                 form("spaces around the cells", """
                     order , customer, action, article, quantity, price
                     1 , Zoë , add , teapot , 2 , 1234.50
-                    2 , Zoë , add , "cosy, large" , 1 , 12.80
+                    2 , Zoë , add ,"cosy, large", 1 , 12.80
                     3 , Hugo , add , spoon , 12 , 1.99
                     """),
                 form("other columns, in another order", """
@@ -72,34 +70,7 @@ class OrderFileTest {
 
                     large",1,12.80,no
                     3,Hugo,add,spoon,12,1.99,no
-                    """),
-                form("semicolons and decimal commas", """
-                    order;customer;action;article;quantity;price
-                    1;Zoë;add;teapot;2;1234,50
-                    2;Zoë;add;cosy, large;1;12,8
-                    3;Hugo;add;spoon;12;1,99
-                    """),
-                form("a line that names the separator", """
-                    sep=;
-                    order;customer;action;article;quantity;price
-                    1;Zoë;add;teapot;2;1.234,50
-                    2;Zoë;add;cosy, large;1;12,80
-                    3;Hugo;add;spoon;12;1,99
-                    """),
-                form("thousands separators", ORDERS.replace("1234.50", "\"1,234.50\"")),
-                form("thousands separated by a space", ORDERS.replace("1234.50", "\"1\u202f234,50\"")),
-                form("thousands separated by an apostrophe", ORDERS.replace("1234.50", "1'234.50")),
-                form("whole numbers with decimals", ORDERS.replace(",12,", ",12.0,")),
-                form(
-                        "tabs",
-                        ORDERS.replace("\"cosy, large\"", "cosy; large")
-                                .replace(',', '\t')
-                                .replace(';', ',')),
-                Arguments.of("UTF-8 with a byte order mark", ("\uFEFF" + ORDERS).getBytes(UTF_8)),
-                Arguments.of("UTF-16", ORDERS.getBytes(UTF_16)),
-                Arguments.of("UTF-16, little end first", ("\uFEFF" + ORDERS).getBytes(UTF_16LE)),
-                Arguments.of("UTF-16 without a byte order mark", ORDERS.getBytes(UTF_16LE)),
-                Arguments.of("Windows-1252", ORDERS.getBytes(Charset.forName("windows-1252"))));
+                    """));
     }
 
     private static Arguments form(String name, String text) {
@@ -126,7 +97,7 @@ class OrderFileTest {
 
     static Stream<Arguments> invalidRows() {
         return Stream.of(
-                Arguments.of("2,ada,add,tea,1", "there is no price; write one"),
+                Arguments.of("2,ada,add,tea,1,", "there is no price; write one"),
                 Arguments.of("2,ada,add,tea,1,much", "the price is 'much'; write an amount such as 12.50"),
                 Arguments.of("2,ada,add,tea,1,-2.50", "the price is '-2.50'; write an amount such as 12.50"),
                 Arguments.of("2,ada,add,tea,1,2.505", "the price is '2.505'; write an amount such as 12.50"),
@@ -138,72 +109,76 @@ class OrderFileTest {
                 Arguments.of("total,,,,,5.00", "there is no customer; write one"),
                 Arguments.of(
                         "1,eve,add,tea,1,2.50", "the order is '1'; orders.csv:2 has that number, too; write another"),
-                Arguments.of(
-                        "2,ada,add,tea,1,2,50",
-                        "there are 7 cells under a header of 6; put quotation marks around a value that has the"
-                                + " separator in it"),
-                Arguments.of(
-                        "2,ada,add,\"7\" plate\",1,2.50",
-                        "a quotation mark has no partner; write it twice if it belongs to the text"),
-                Arguments.of(
-                        "2,ada,add,\"plate,1,2.50",
-                        "a quotation mark has no partner; write it twice if it belongs to the text"));
+                Arguments.of("2,ada,add,tea,1.000,2.50", "the quantity is '1.000'; write a whole number above zero"),
+                Arguments.of("2.0,ada,add,tea,1,2.50", "the order is '2.0'; write only letters, digits and hyphens"));
     }
 
     @ParameterizedTest
     @MethodSource("invalidRows")
     void anInvalidRowIsReportedAndOtherRowsAreStillRead(String row, String reason) throws Exception {
-        var file = read(HEADER, "1,ada,add,tea,1,2.50", row, "3,ada,remove,tea");
+        var file = read(HEADER, "1,ada,add,tea,1,2.50", row, "3,ada,remove,tea,,");
 
         assertThat(file.leftOut()).containsExactly("orders.csv:3: " + reason);
         assertThat(file.entries()).extracting(entry -> entry.order().number()).containsExactly("1", "3");
     }
 
-    @Test
-    void anAmbiguousPriceIsRejected() throws Exception {
-        var file = read("order;customer;action;article;quantity;price", "1;ada;add;tea;1;2", "2;ada;add;tea;1;1.250");
-
-        assertThat(file.leftOut())
-                .containsExactly("orders.csv:3: the price is '1.250'; write 1250.00 or 1.25, whichever is meant");
-    }
-
-    @Test
-    void otherPricesInTheFileResolveAnAmbiguousPrice() throws Exception {
-        var file =
-                read("order;customer;action;article;quantity;price", "1;ada;add;tea;1;2,50", "2;ada;add;tea;1;1.250");
-
-        assertThat(totals(file)).isEqualTo(Map.of("ada", new BigDecimal("1252.50")));
-    }
-
-    @Test
-    void spreadsheetFormattingDoesNotChangeAnOrderNumber() throws Exception {
-        for (var number : List.of("1001", "1001.0", "\"1,001\"", "01001")) {
-            assertThat(read(HEADER, number + ",ada,add,tea,1,2.50").entries())
-                    .extracting(entry -> entry.order().number())
-                    .containsExactly("1001");
-        }
-    }
-
-    static Stream<Arguments> filesWithoutOrders() {
-        var columns =
-                "orders.csv has no line that names its columns: order, customer, action, article, quantity, price";
+    static Stream<Arguments> refusedFiles() {
+        var notUtf8 = ": this line is not UTF-8; save the file as CSV in UTF-8";
+        var header = "orders.csv:1: the first line must name the columns " + HEADER
+                + " once each, separated by commas, but is ";
+        var semicolons = HEADER.replace(',', ';');
         return Stream.of(
-                Arguments.of("", columns),
-                Arguments.of("order,customer,action,article,quantity\n", columns + "; line 1 lacks price"),
+                Arguments.of("UTF-16", ORDERS.getBytes(UTF_16), "orders.csv:1" + notUtf8),
+                Arguments.of("UTF-16 without a byte order mark", ORDERS.getBytes(UTF_16LE), "orders.csv:1" + notUtf8),
                 Arguments.of(
-                        HEADER + ",Price\n1,ada,add,tea,1,2.50,2.00",
-                        "orders.csv:1: there are two columns 'price'; rename the one that does not count"),
-                Arguments.of("PK\u0003\u0004...", "orders.csv is a workbook; save it as CSV"),
-                Arguments.of(
+                        "Windows-1252", ORDERS.getBytes(Charset.forName("windows-1252")), "orders.csv:2" + notUtf8),
+                refused("semicolons", semicolons + "\n1;ada;add;tea;1;2,50", header + "'" + semicolons + "'"),
+                refused("no header", "1,ada,add,tea,1,2.50", header + "'1,ada,add,tea,1,2.50'"),
+                refused("a title", "Orders of the day\n" + ORDERS, header + "'Orders of the day'"),
+                refused("a missing column", "order,customer", header + "'order,customer'"),
+                refused(
+                        "a repeated column",
+                        HEADER + ",price\n1,ada,add,tea,1,2.50,2.00",
+                        header + "'" + HEADER + ",price'"),
+                refused("nothing", "", "orders.csv:1: the file is empty"),
+                refused(
+                        "a quoted decimal comma",
+                        ORDERS.replace("12.80", "\"12,80\""),
+                        "orders.csv:3: the price is '12,80'; save the file with decimal points, and without thousands"
+                                + " separators"),
+                refused(
+                        "too many fields",
+                        ORDERS.replace("12.80", "12,80"),
+                        "orders.csv: Record 3 has 7 fields, but first record had 6 fields"),
+                refused(
+                        "too few fields",
+                        ORDERS.replace(",12.80", ""),
+                        "orders.csv: Record 3 has 5 fields, but first record had 6 fields"),
+                refused(
+                        "an unclosed quote",
+                        ORDERS.replace("1.99", "\"1.99"),
+                        "orders.csv: Unclosed quoted field at end of input (record starting at line 4)"),
+                refused(
+                        "a stray quote",
+                        ORDERS.replace("cosy,", "7\" cosy,"),
+                        "orders.csv: Unexpected character after closing quote: ' ' (0x20) (record starting at line 3)"),
+                refused(
+                        "only invalid rows",
                         HEADER + "\n1,ada,add,tea,1,much\n2,ada,add,tea,1,more\n",
                         "None of 2 rows can be read. The first: orders.csv:2: the price is 'much'; write an amount"
                                 + " such as 12.50"));
     }
 
-    @ParameterizedTest
-    @MethodSource("filesWithoutOrders")
-    void aFileThatCannotBeReadIsAnError(String text, String message) {
-        assertThatThrownBy(() -> read(text))
+    private static Arguments refused(String name, String text, String message) {
+        return Arguments.of(name, text.getBytes(UTF_8), message);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("refusedFiles")
+    void anyOtherFileIsRefusedWithItsLineAndCause(String name, byte[] bytes, String message) throws IOException {
+        var file = Files.write(folder.resolve("orders.csv"), bytes);
+
+        assertThatThrownBy(() -> OrderFile.read(file))
                 .isInstanceOf(UnreadableException.class)
                 .hasMessage(message);
     }

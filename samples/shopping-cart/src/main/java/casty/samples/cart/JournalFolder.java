@@ -1,11 +1,9 @@
 package casty.samples.cart;
 
-import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import org.apache.commons.io.FileUtils;
 
 /** Creates temporary journal directories. */
 final class JournalFolder {
@@ -23,11 +21,7 @@ final class JournalFolder {
     private static void delete(Path folder) {
         // After Ctrl-C the carts are still running, so the journal may create a file during the deletion.
         for (int i = 0; i < ATTEMPTS && Files.exists(folder); i++) {
-            try (var files = Files.walk(folder)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            } catch (IOException | UncheckedIOException e) {
-                // The loop retries.
-            }
+            FileUtils.deleteQuietly(folder.toFile());
         }
     }
 }

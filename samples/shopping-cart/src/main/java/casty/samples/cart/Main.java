@@ -4,7 +4,6 @@ import casty.samples.cart.Cart.GetSummary;
 import casty.samples.cart.Cart.Outcome;
 import casty.samples.cart.Cart.Take;
 import casty.samples.cart.OrderFile.Entry;
-import casty.samples.cart.csv.UnreadableException;
 import dev.casty.ActorSystem;
 import dev.casty.InvalidKeyException;
 import dev.casty.dashboard.Dashboard;
@@ -23,13 +22,11 @@ final class Main {
     /** The ask timeout. It is long because all orders are sent at once, and the last one waits for all others. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
-    private Main() {}
-
     /**
      * The optional arguments are the order file and the journal directory. Without a directory, the carts are discarded
      * when the program exits.
      */
-    public static void main(String[] args) throws IOException, URISyntaxException {
+    void main(String[] args) throws IOException, URISyntaxException {
         var file = isGiven(args, 0)
                 ? Path.of(args[0])
                 : Path.of(Main.class.getResource("orders.csv").toURI());

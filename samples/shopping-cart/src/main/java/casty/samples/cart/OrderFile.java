@@ -3,9 +3,7 @@ package casty.samples.cart;
 import casty.samples.cart.Order.Add;
 import casty.samples.cart.Order.Remove;
 import casty.samples.cart.Order.Voucher;
-import casty.samples.cart.csv.Row;
-import casty.samples.cart.csv.Table;
-import casty.samples.cart.csv.UnreadableException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,13 +28,17 @@ record OrderFile(List<Entry> entries, List<String> leftOut) {
     /**
      * Reads an order file, skipping invalid rows.
      *
-     * @throws UnreadableException if the file has no table of orders, or if all of its rows are invalid
+     * @throws UnreadableException if the file has another format, or if all of its rows are invalid
      */
     static OrderFile read(Path path) throws UnreadableException {
         var entries = new ArrayList<Entry>();
         var leftOut = new ArrayList<String>();
         var places = new HashMap<String, String>();
-        for (var row : Table.read(path, COLUMNS)) {
+        for (var row : Row.readAll(path, COLUMNS)) {
+            // Decimal commas affect the whole file, and vouchers would apply to the few prices without a fraction.
+            if (row.cells().getField("price").contains(",")) {
+                throw row.wrong("price", "save the file with decimal points, and without thousands separators");
+            }
             try {
                 var entry = new Entry(row.place(), row.text("customer"), order(row));
                 var other = places.putIfAbsent(entry.order().number(), row.place());
@@ -56,12 +58,20 @@ record OrderFile(List<Entry> entries, List<String> leftOut) {
     }
 
     private static Order order(Row row) throws UnreadableException {
-        var number = row.identifier("order");
+        var number = row.matching("order", "[\\w-]+", "write only letters, digits and hyphens");
         return switch (row.text("action").toLowerCase(Locale.ROOT)) {
-            case "add" -> new Add(number, row.text("article"), row.count("quantity"), row.amount("price"));
+            case "add" -> new Add(number, row.text("article"), quantity(row), price(row));
             case "remove" -> new Remove(number, row.text("article"));
-            case "voucher" -> new Voucher(number, row.count("quantity"));
+            case "voucher" -> new Voucher(number, quantity(row));
             default -> throw row.wrong("action", "write add, remove or voucher");
         };
+    }
+
+    private static int quantity(Row row) throws UnreadableException {
+        return Integer.parseInt(row.matching("quantity", "0*[1-9]\\d{0,8}", "write a whole number above zero"));
+    }
+
+    private static BigDecimal price(Row row) throws UnreadableException {
+        return new BigDecimal(row.matching("price", "\\d+(\\.\\d\\d?)?", "write an amount such as 12.50")).setScale(2);
     }
 }

@@ -53,17 +53,16 @@ final class Report {
     void print() {
         print("left out", leftOut);
         print("not done", notDone);
-        System.out.println(
-                "done: " + orders(done) + (doneBefore > 0 ? ", and " + doneBefore + " in earlier runs" : ""));
+        IO.println("done: " + orders(done) + (doneBefore > 0 ? ", and " + doneBefore + " in earlier runs" : ""));
         summaries.forEach(Report::print);
         print("all", sum());
     }
 
     private static void print(String title, List<String> lines) {
         if (!lines.isEmpty()) {
-            System.out.println(title + ":");
-            lines.forEach(line -> System.out.println("  " + line));
-            System.out.println();
+            IO.println(title + ":");
+            lines.forEach(line -> IO.println("  " + line));
+            IO.println();
         }
     }
 
