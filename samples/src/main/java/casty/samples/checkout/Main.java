@@ -3,8 +3,8 @@ package casty.samples.checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 
 /** Repeatedly kills a shop while it processes orders, and then reconciles its records with the bank's. */
 final class Main {
@@ -26,7 +26,7 @@ final class Main {
                 run(kills, folder, bank);
             }
         }
-        delete(folder); // skipped after a failure, so that the journals can be inspected
+        PathUtils.deleteDirectory(folder); // skipped after a failure, so that the journals can be inspected
     }
 
     private static void run(int kills, Path folder, Bank bank) throws IOException, InterruptedException {
@@ -42,13 +42,5 @@ final class Main {
             System.out.println(books);
         }
         // endregion compare
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

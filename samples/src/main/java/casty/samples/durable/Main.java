@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import org.apache.commons.io.file.PathUtils;
 
 /** Demonstrates durable state: kills a shop's process, and recovers its cart from the journal. */
 final class Main {
@@ -23,7 +23,7 @@ final class Main {
             deliver(directory);
             findAgain(directory);
         } finally {
-            delete(directory);
+            PathUtils.deleteDirectory(directory);
         }
     }
 
@@ -88,14 +88,6 @@ final class Main {
             StoreRef store = system.actor("store", StoreRef.spec());
             CartRef cart = store.ask(new Store.FindCart("eve"));
             System.out.println("items in Eve's cart: " + cart.ask(new Cart.CountItems()));
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var files = Files.walk(directory)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 }

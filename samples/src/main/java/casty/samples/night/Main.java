@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.commons.io.file.PathUtils;
 
 /** An on-call exercise: starts a five-node shop with five problems, which you can diagnose in the dashboard. */
 final class Main implements AutoCloseable {
@@ -45,7 +45,7 @@ final class Main implements AutoCloseable {
                     + " and press Enter when you have found all five.");
             System.in.read();
         }
-        delete(folder);
+        PathUtils.deleteDirectory(folder);
     }
 
     /** Returns the address of the first node's dashboard, which shows the whole cluster. */
@@ -168,14 +168,6 @@ final class Main implements AutoCloseable {
                 return socket.getLocalPort();
             } catch (BindException inUse) {
                 // try the next port
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
             }
         }
     }

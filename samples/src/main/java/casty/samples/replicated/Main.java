@@ -7,10 +7,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Demonstrates failover: kills one of three nodes between orders, and then kills and restarts all three. */
 final class Main {
@@ -31,15 +31,7 @@ final class Main {
     public static void main(String[] args) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("replicated-cart");
         new Main(folder).run();
-        delete(folder); // skipped after a failure, so that the nodes' logs can be inspected
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
+        PathUtils.deleteDirectory(folder); // skipped after a failure, so that the nodes' logs can be inspected
     }
 
     private void run() throws IOException, InterruptedException {

@@ -6,11 +6,11 @@ import dev.casty.tests.faults.lab.Kind;
 import dev.casty.tests.faults.lab.Lab;
 import dev.casty.tests.faults.lab.Schedule;
 import dev.casty.tests.faults.lab.Step;
+import dev.casty.tests.fixtures.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -165,15 +165,7 @@ public record Faults(long seed, int nodes, Pace pace, Set<Kind> kinds, Duration 
                             .formatted(seed, logs.toAbsolutePath(), e.getMessage()),
                     e);
         }
-        delete(logs);
-    }
-
-    private static void delete(Path logs) throws IOException {
-        try (var files = Files.walk(logs)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Scratch.delete(logs);
     }
 
     /** Statistics of a run, by kind of fault. */
