@@ -24,7 +24,6 @@
     <hibernate.version>7.4.18.Final</hibernate.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <netty.oldest.version>4.1.112.Final</netty.oldest.version>
-    <netty.unsupported.version>4.1.50.Final</netty.unsupported.version>
   </properties>
 
   <dependencies>
@@ -133,49 +132,6 @@
                   <groupId>io.netty</groupId>
                   <artifactId>netty-transport-native-unix-common</artifactId>
                   <version>${netty.oldest.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- A Netty that must be rejected. -->
-          <execution>
-            <id>netty-unsupported</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/netty-unsupported</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-buffer</artifactId>
-                  <version>${netty.unsupported.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-codec</artifactId>
-                  <version>${netty.unsupported.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-common</artifactId>
-                  <version>${netty.unsupported.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-handler</artifactId>
-                  <version>${netty.unsupported.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-resolver</artifactId>
-                  <version>${netty.unsupported.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport</artifactId>
-                  <version>${netty.unsupported.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

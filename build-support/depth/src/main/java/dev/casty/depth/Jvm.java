@@ -3,6 +3,7 @@ package dev.casty.depth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +33,15 @@ public record Jvm(String classPath, String mainClass, List<String> options) {
 
     public static Jvm of(String classPath, String mainClass, String... options) {
         return new Jvm(classPath, mainClass, List.of(options));
+    }
+
+    public static Jvm of(List<Path> classPath, String mainClass, String... options) {
+        return of(
+                String.join(
+                        File.pathSeparator,
+                        classPath.stream().map(Path::toString).toList()),
+                mainClass,
+                options);
     }
 
     /** Returns the compiler. In the test's own JVM, it would find this build's processor before a released one. */

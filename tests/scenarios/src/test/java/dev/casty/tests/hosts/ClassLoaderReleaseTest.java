@@ -2,6 +2,7 @@ package dev.casty.tests.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.tests.fixtures.Compiled;
 import dev.casty.tests.fixtures.TestSchema;
@@ -65,8 +66,11 @@ class ClassLoaderReleaseTest {
         shop = Shop.compile(folder);
         var classes = Files.createDirectory(folder.resolve("server"));
         Compiled.of(classes, Map.of("Server.java", SERVER), "-proc:none").requireSuccess();
-        server = new Jvm(
-                folder, Stream.concat(Stream.of(classes), Jvm.libraries()).toList());
+        server = Jvm.of(
+                Stream.concat(Stream.of(classes), Modules.libraries()).toList(),
+                "Server",
+                "-Xmx256m",
+                "-XX:SoftRefLRUPolicyMSPerMB=0");
     }
 
     @Test
@@ -87,8 +91,8 @@ class ClassLoaderReleaseTest {
     }
 
     private static void expectRelease(String... arguments) throws Exception {
-        var result = server.run(Stream.concat(Stream.of("Server", shop.toString()), Stream.of(arguments))
-                .toArray(String[]::new));
+        var result = server.run(
+                Stream.concat(Stream.of(shop.toString()), Stream.of(arguments)).toArray(String[]::new));
 
         assertThat(result.output()).contains(Shop.DONE);
         assertThat(result.status()).as(result.output()).isZero();

@@ -31,6 +31,13 @@ final class Modules {
         return ROOT.resolve(module).resolve("target/classes");
     }
 
+    /** Returns Casty and its dependencies, without the tests' own actors. */
+    static Stream<Path> libraries() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(each -> !each.endsWith("test-classes"));
+    }
+
     /** Returns the resource names of all files in a folder. */
     static Stream<String> files(Path folder) {
         try (var files = Files.walk(folder)) {
