@@ -106,7 +106,6 @@ public final class NettyTransport implements Transport {
      * @throws IllegalStateException if Netty is too old
      */
     public static NettyTransport bind(TransportSettings settings) {
-        NettyVersion.requireSupported();
         return switch (settings.security()) {
             case TransportSecurity.LoopbackOnly none -> {
                 ConnectionAcceptor.requireLoopback(settings);
