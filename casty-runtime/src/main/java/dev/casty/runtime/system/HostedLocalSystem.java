@@ -293,6 +293,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public void warn(Class<?> source, String text) {
+        environment.eventBus().warn(source, text);
+    }
+
+    @Override
     public Object marked(Object content, ActorEndpoint receiver, OriginMark mark) {
         return ObservedMessage.marked(content, receiver, mark, environment.clock());
     }

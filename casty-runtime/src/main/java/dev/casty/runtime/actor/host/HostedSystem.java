@@ -212,6 +212,9 @@ public interface HostedSystem extends ActorSystem, EventSource, PoolSystem, Heal
     /** Answers a step of a transaction that another node coordinates. */
     CompletableFuture<byte[]> answerTransaction(byte[] request);
 
+    /** Logs a warning, under a rate limit that applies to each source. */
+    void warn(Class<?> source, String text);
+
     /** Returns a message from another node, or its wrapper, with its mark. */
     Object marked(Object content, ActorEndpoint receiver, OriginMark mark);
 
