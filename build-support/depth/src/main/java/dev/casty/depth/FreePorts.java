@@ -17,8 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class FreePorts {
     private static final int FIRST = 20_000;
-    /** The ephemeral range starts at 32768 on Linux, and at 49152 on macOS and Windows. */
-    private static final int END = 30_000;
+    /** The clusters of tests/stored have fixed ports from here on. The ephemeral range starts at 32768 or later. */
+    private static final int END = 27_000;
 
     private static final int MAX_ATTEMPTS = 100;
     private static final List<DatagramSocket> RESERVATIONS = new CopyOnWriteArrayList<>();
