@@ -103,7 +103,6 @@ public final class NettyTransport implements Transport {
      * @throws UncheckedIOException if the port can't be bound
      * @throws IllegalArgumentException if the address is not a loopback address and neither TLS nor
      *     {@link TransportSettings.Builder#insecure} was chosen, or if the TLS files are unusable
-     * @throws IllegalStateException if Netty is too old
      */
     public static NettyTransport bind(TransportSettings settings) {
         return switch (settings.security()) {
