@@ -313,9 +313,9 @@ class CodecsTest {
         assertRefused(Codecs.treeMap(Codecs.STRING, Codecs.INTEGER), map, "TreeMap", "comparator");
     }
 
-    /** The marker changes neither the count nor the elements, so older nodes can still read the map. */
+    /** The marker changes neither the count nor the elements, so any reader can read the map. */
     @Test
-    void olderVersionsReadACaseInsensitiveMapAsAPlainMap() {
+    void aCaseInsensitiveMapCanBeReadAsAPlainMap() {
         var map = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         map.put("Accept", "*/*");
 

@@ -44,7 +44,7 @@ public record DeliveryTerms(Kind kind, int defaultAttempts, RetrySettings retry,
             return this == EVENT || this == COMPENSATION;
         }
 
-        /** Whether a release without stored terms would break the promise of this kind, and so must not send it. */
+        /** Whether a receiver must reject a delivery of this kind that arrives without its terms. */
         public boolean needsTerms() {
             return this == COMPENSATION || this == TO_EXISTING;
         }

@@ -23,9 +23,9 @@
  *
  * <p>No type is a prefix of another, so types can be concatenated.
  *
- * <p>The type is followed by {@code |} and its {@linkplain dev.casty.runtime.durable.signature.Mark marks}, which older
- * versions don't read. In {@code (cents:Iemail:T)|*0.email:}, the component {@code email} of the first record is
- * sensitive. A mark without a component, such as {@code *:}, applies to the whole value.
+ * <p>The type is followed by {@code |} and its {@linkplain dev.casty.runtime.durable.signature.Mark marks}. In
+ * {@code (cents:Iemail:T)|*0.email:}, the component {@code email} of the first record is sensitive. A mark without a
+ * component, such as {@code *:}, applies to the whole value.
  */
 @NullMarked
 package dev.casty.runtime.durable.signature;

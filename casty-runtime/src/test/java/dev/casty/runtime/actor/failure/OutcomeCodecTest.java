@@ -38,7 +38,7 @@ class OutcomeCodecTest {
     }
 
     @Test
-    void anOlderNodeThatLacksAMessageIsRecognized() {
+    void aNodeThatLacksAMessageIsRecognized() {
         var failure = new ActorStoppedException("/a on b does not know the message that was sent", null);
 
         assertThat(OutcomeCodec.decode(() -> failure)).isEqualTo(new Rejected(Reason.UNKNOWN_MESSAGE, failure, null));

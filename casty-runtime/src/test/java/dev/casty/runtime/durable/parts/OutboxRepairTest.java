@@ -56,7 +56,7 @@ class OutboxRepairTest {
     }
 
     @Test
-    void theReasonOfAnEarlierVersionHasNoTime() {
+    void aNoteWithOnlyAReasonHasNoTime() {
         var note = new DeadLetterNote("odd [attempts: 1, time: 2]", 3, Instant.ofEpochMilli(4));
 
         assertThat(DeadLetterNote.parse(note.text())).isEqualTo(note);

@@ -27,7 +27,7 @@ class StoredRetryTest {
     }
 
     @Test
-    void aReminderThatAnEarlierReleaseHasSetSinceInheritsNoRetry() {
+    void aReminderThatWasSetSinceInheritsNoRetry() {
         var parts = new StateParts();
         parts.reminders().set("bill", 900, 0, false, BILL);
         parts.outbox().storeRetries(List.of(RETRY));

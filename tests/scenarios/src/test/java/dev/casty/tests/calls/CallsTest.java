@@ -166,8 +166,8 @@ class CallsTest {
         run(Step.HOLD);
         simulation.advance(Duration.ofSeconds(1));
         simulation.close();
-        OlderRelease.forgetCallers(journal, "/wallet");
-        OlderRelease.datePromises(journal, "/payer", 0);
+        StoredForms.forgetCallers(journal, "/wallet");
+        StoredForms.datePromises(journal, "/payer", 0);
 
         try (var later = Simulation.seeded(2, journal)
                 .provide(Wallet.Faults.class, walletFaults)

@@ -126,8 +126,8 @@ class DeferredRepliesTest {
         submitAndWait(Duration.ofDays(30));
         long simulatedMillis = simulation.system().clock().millis();
         simulation.close();
-        OlderRelease.forgetCallers(journal, "/approver-bob");
-        OlderRelease.datePromises(
+        StoredForms.forgetCallers(journal, "/approver-bob");
+        StoredForms.datePromises(
                 journal,
                 "/applicant-ada",
                 simulatedMillis + Duration.ofHours(23).toMillis());

@@ -160,7 +160,7 @@ class OnceTest {
         var approver = ApproverRef.of(simulation.system(), "bob");
         approver.once("a").ask(quote);
         simulation.close();
-        OlderRelease.repeatReply(journal, approver.path(), "a", List.of("b", "c", "d", "e", "f", "g"));
+        StoredForms.repeatReply(journal, approver.path(), "a", List.of("b", "c", "d", "e", "f", "g"));
 
         try (var upgraded = Simulation.seeded(2, journal)) {
             ApproverRef.of(upgraded.system(), "bob").once("h").ask(quote);

@@ -118,8 +118,8 @@ class RefusalsTest {
         try (var from = source.open();
                 var to = journal.open()) {
             byte[] emptyMap = {(byte) 0x80};
-            OlderRelease.append(to, "/locker-7", 1, emptyMap);
-            OlderRelease.append(
+            StoredForms.append(to, "/locker-7", 1, emptyMap);
+            StoredForms.append(
                     to,
                     "/locker-7",
                     2,

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A lock on a file, which excludes both other processes and other users in this process.
  *
  * <p>POSIX releases a lock as soon as the process closes any descriptor of the file. This class therefore doesn't open
- * a file that it has locked, and doesn't close one that a copy of Casty in another class loader has locked. An earlier
- * release in such a class loader does close it, so the holder {@linkplain #renew renews} its lock regularly. The lock
- * has two regions, and the first keeps competitors out while the second is being renewed.
+ * a file that it has locked, and doesn't close one that a copy of Casty in another class loader has locked. Other code
+ * in the process may close one, so the holder {@linkplain #renew renews} its lock regularly. The lock has two regions,
+ * and the first keeps competitors out while the second is being renewed.
  */
 final class LockFile implements Closeable {
     /** A monitor that all class loaders share. It guards the collections below. */

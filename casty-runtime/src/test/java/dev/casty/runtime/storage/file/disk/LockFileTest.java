@@ -28,7 +28,7 @@ class LockFileTest {
     @TempDir
     Path directory;
 
-    /** Tries to lock a file as earlier releases do, and holds the lock until its input ends. */
+    /** Tries to lock the whole file, and holds the lock until its input ends. */
     static final class OtherProcess {
         private OtherProcess() {}
 
@@ -82,13 +82,13 @@ class LockFileTest {
         }
     }
 
-    private Closeable lockAsAnEarlierRelease() throws IOException {
+    private Closeable lockWholeFile() throws IOException {
         var channel = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         assertThat(channel.tryLock()).isNotNull();
         return channel;
     }
 
-    /** That is what an earlier release does when it is refused. */
+    /** POSIX then releases the locks that this process has on the file. */
     private void openAndCloseTheLockFile() throws IOException {
         Files.readAllBytes(directory.resolve("lock"));
     }
@@ -108,8 +108,8 @@ class LockFileTest {
     }
 
     @Test
-    void theLockOfAnEarlierReleaseIsLeftInPlaceAndCanBeTakenAfterIt() throws Exception {
-        try (var earlier = lockAsAnEarlierRelease()) {
+    void aLockOnTheWholeFileIsLeftInPlaceAndCanBeTakenAfterIt() throws Exception {
+        try (var whole = lockWholeFile()) {
             assertThatThrownBy(() -> new DiskStorage(directory).lock("lock")).hasMessageContaining("is locked");
             assertThat(canOtherProcessLock()).isFalse();
         }

@@ -14,11 +14,11 @@ import dev.casty.runtime.durable.parts.StoredReply;
 import java.util.List;
 import java.util.Objects;
 
-/** Changes a stored state as Preview 3 would. */
-final class OlderRelease {
-    private OlderRelease() {}
+/** Changes a stored state into a form that Casty must read, but never writes. */
+final class StoredForms {
+    private StoredForms() {}
 
-    /** That release doesn't know the addresses of callers, so it announces no replies. */
+    /** Removes the addresses of the callers, so that their replies aren't announced. */
     static void forgetCallers(MemoryJournal journal, String key) {
         try (var open = journal.open()) {
             var stored = open.read(key);
@@ -30,7 +30,7 @@ final class OlderRelease {
         }
     }
 
-    /** That release stores the time of each promise, and wakes the caller to check on it. */
+    /** Stores a time with each promise, and a wake time at which the caller checks on them. */
     static void datePromises(MemoryJournal journal, String key, long checkMillis) {
         try (var open = journal.open()) {
             var stored = open.read(key);
@@ -49,7 +49,7 @@ final class OlderRelease {
         }
     }
 
-    /** That release has no limit for replies. Stores the reply to one id under further ids. */
+    /** Stores the reply to one id under further ids, regardless of the limit for replies. */
     static void repeatReply(MemoryJournal journal, String key, String id, List<String> furtherIds) {
         try (var open = journal.open()) {
             var stored = open.read(key);
