@@ -18,8 +18,6 @@
   <properties>
     <!-- Not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The newest version. The enum Defaults in the fixtures must agree. -->
-    <tests.defaults>3</tests.defaults>
     <!-- msgpack-core warns about Unsafe unless told otherwise. -->
     <argLine>${test.jvm} -Dmsgpack.universal-buffer=true</argLine>
   </properties>
@@ -40,9 +38,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.children="append">
-            <arg>-Acasty.defaults=${tests.defaults}</arg>
-          </compilerArgs>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.casty</groupId>

@@ -58,7 +58,7 @@ class RejectionTest {
 
             assertThat(on.hazards())
                     .contains("the field euros", "transient", "have Employer use ctx.deliverTo")
-                    .doesNotContain("may lose", "Version 3", "plain send");
+                    .doesNotContain("may lose", "plain send");
         });
     }
 

@@ -1,4 +1,4 @@
-/** Tests of the rules that version 3 of the defaults adds. */
+/** Tests of the rules that keep a retried handler or a saga from repeating a change. */
 @NullMarked
 package dev.casty.tests.strict;
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The effects of the compiler option {@code -Acasty.defaults=3} on a class that declares nothing. */
+/** The behavior of a durable class that declares nothing. */
 class DefaultsTest {
     /** A message that fails until a given time. */
     record Add(Instant worksFrom) {}

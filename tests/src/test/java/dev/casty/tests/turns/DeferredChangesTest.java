@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** With {@code -Acasty.defaults=3}, a handler's changes to watches, timers and children share the fate of its commit. */
+/** A handler's changes to watches, timers and children share the fate of its commit. */
 class DeferredChangesTest {
     private static final Duration LONG_ENOUGH = Duration.ofMinutes(5);
 

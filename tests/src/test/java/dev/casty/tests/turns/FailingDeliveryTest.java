@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** With {@code -Acasty.defaults=3}, a delivery can fail forever, and must not harm its receiver or its sender meanwhile. */
+/** A delivery can fail forever, and must not harm its receiver or its sender meanwhile. */
 class FailingDeliveryTest {
     record Poison(String padding) {}
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** With {@code -Acasty.defaults=3}, a refusal is final and leaves nothing behind, however it is given. */
+/** A refusal is final and leaves nothing behind, however it is given. */
 class RefusalRollbackTest {
     record Change(int cents) {}
 

@@ -1,4 +1,4 @@
-/** The commit and the rollback of a turn, with version 3 of the defaults. */
+/** The commit and the rollback of a turn. */
 @NullMarked
 package dev.casty.tests.turns;
 

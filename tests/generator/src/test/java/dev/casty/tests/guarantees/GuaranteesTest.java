@@ -60,7 +60,7 @@ class GuaranteesTest {
     @EnumSource(names = "HANDOVER", mode = EnumSource.Mode.EXCLUDE)
     void noShedOrWithdrawnRequestTakesEffect(Storage storage) {
         int seeds = storage.isCluster() ? Depth.of(0, 3, 400) : Depth.of(0, 8, 400);
-        assumeTrue(seeds > 0, "compiling the older release takes seconds");
+        assumeTrue(seeds > 0, "a flood takes seconds");
 
         search(requiring(Feature.OVERLOAD), storage, seeds);
     }

@@ -3,8 +3,8 @@ package dev.casty.tests.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Notation;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the programs in the test resources, each with its own version of the defaults and with the newest. They are
- * stored as text, because a seed changes its meaning with the generator.
+ * Runs the programs in the test resources, each with its own retry limit and without one. They are stored
+ * as text, because a seed changes its meaning with the generator.
  */
 @Slow
 @Isolated("redirects Casty's log")
@@ -46,9 +46,9 @@ class StoredProgramsTest {
         var schedules = SCHEDULES.matcher(text);
 
         for (int left = schedules.find() ? Integer.parseInt(schedules.group(1)) : 1; left > 0; left--) {
-            for (var defaults : EnumSet.of(program.defaults(), Defaults.NEWEST)) {
-                assertThat(Checker.violations(program.withDefaults(defaults)))
-                        .as("the violations with %s and the seed %d", defaults, program.seed())
+            for (var limit : EnumSet.of(program.retryLimit(), RetryLimit.NONE)) {
+                assertThat(Checker.violations(program.withRetryLimit(limit)))
+                        .as("the violations with the limit %s and the seed %d", limit, program.seed())
                         .isEmpty();
             }
             program = program.withSeed(program.seed() + 2); // its parity selects the wire protocols

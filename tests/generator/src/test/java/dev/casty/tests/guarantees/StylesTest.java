@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.execution.Runner;
 import dev.casty.tests.guarantees.oracle.Kind;
 import dev.casty.tests.guarantees.program.Feature;
 import dev.casty.tests.guarantees.program.Notation;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.release.Style;
 import dev.casty.tests.guarantees.trace.Observation.Stuck;
@@ -37,7 +37,7 @@ class StylesTest {
 
     private static final int SEEDS = Depth.of(7, 14, 2_000);
 
-    /** Each release and each version of the defaults takes two compilations, which only a long run can afford. */
+    /** Each release and each retry limit takes two compilations, which only a long run can afford. */
     private static final boolean HAS_ALL_RELEASES = Depth.of(0, 0, 1) > 0;
 
     /** Checking for leftovers would delete all states before they are compared. */
@@ -91,7 +91,7 @@ class StylesTest {
         features.removeIf(each -> each == Feature.DEPLOY && !HAS_ALL_RELEASES);
         var program = new Checker(new Selection(features, Selection.ALL.faults(), AWAITED))
                 .generate(STORAGES.get(Math.floorMod(seed, STORAGES.size())), seed);
-        return HAS_ALL_RELEASES ? program : program.withDefaults(Defaults.NEWEST);
+        return HAS_ALL_RELEASES ? program : program.withRetryLimit(RetryLimit.NONE);
     }
 
     /** Reports only the first difference, because the others usually follow from it. */

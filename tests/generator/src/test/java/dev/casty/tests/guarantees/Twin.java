@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.oracle.Kind;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
@@ -26,9 +25,8 @@ enum Twin {
 
     Program of(Program program) {
         return switch (this) {
-            case WITHOUT_ROLLBACKS ->
-                withSteps(program, step -> isRolledBack(program, step) ? step.by(Way.NONE) : step);
-            case ONLY_ASKS -> withSteps(program, step -> needsItsWay(program, step) ? step : step.by(Way.ASK));
+            case WITHOUT_ROLLBACKS -> withSteps(program, step -> isRolledBack(step) ? step.by(Way.NONE) : step);
+            case ONLY_ASKS -> withSteps(program, step -> needsItsWay(step) ? step : step.by(Way.ASK));
             case ONE_PROCESS ->
                 program.on(Storage.MEMORY)
                         .withActions(program.actions().stream()
@@ -37,18 +35,13 @@ enum Twin {
         };
     }
 
-    private static boolean isRolledBack(Program program, Action.Step step) {
-        return step.way() == Way.ABORTED_TRANSACTION
-                || step.has(Command.Decline.class)
-                || step.returnsFailedStage() && program.defaults() == Defaults.V3;
+    private static boolean isRolledBack(Action.Step step) {
+        return step.way() == Way.ABORTED_TRANSACTION || step.has(Command.Decline.class) || step.returnsFailedStage();
     }
 
-    /** A stashed delivery is stored, and a stashed ask is not. Before version 3, {@link Kind#FAILED_STAGE_MISHANDLED} differs by way too. */
-    private static boolean needsItsWay(Program program, Action.Step step) {
-        return step.way() == Way.ABORTED_TRANSACTION
-                || step.way() == Way.NONE
-                || step.has(Command.Stash.class)
-                || step.returnsFailedStage() && program.defaults() != Defaults.V3;
+    /** A stashed delivery is stored, and a stashed ask is not.  */
+    private static boolean needsItsWay(Action.Step step) {
+        return step.way() == Way.ABORTED_TRANSACTION || step.way() == Way.NONE || step.has(Command.Stash.class);
     }
 
     private static Program withSteps(Program program, UnaryOperator<Action.Step> change) {

@@ -1,6 +1,5 @@
 package dev.casty.tests.classes;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -45,11 +44,6 @@ record Blueprint(long seed, List<Feature> features) {
             default -> {}
         }
         return new Blueprint(seed, List.copyOf(features));
-    }
-
-    /** Most seeds get version 3. */
-    Defaults defaults() {
-        return Defaults.V3.orOlder(seed);
     }
 
     boolean hasHolder() {

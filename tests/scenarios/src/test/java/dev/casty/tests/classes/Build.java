@@ -7,7 +7,6 @@ import dev.casty.annotation.Actor;
 import dev.casty.tests.classes.Verdict.Kind;
 import dev.casty.tests.classes.Verdict.Violation;
 import dev.casty.tests.fixtures.Compiled;
-import dev.casty.tests.fixtures.Defaults;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,42 +42,30 @@ final class Build {
     /** The diagnostics of each actor, from the compilation that has accepted or rejected it. */
     final List<Diagnostic> diagnostics = new ArrayList<>();
 
-    private final Defaults defaults;
     private final List<Path> library;
     private final Path folder;
 
-    /** Actors that can be compiled together. */
-    record Batch(List<Program> programs, Defaults defaults) {}
-
-    private Build(Defaults defaults, List<Path> library, Path folder) {
-        this.defaults = defaults;
+    private Build(List<Path> library, Path folder) {
         this.library = library;
         this.folder = folder;
     }
 
     /** Writes the actors one batch at a time. */
-    static Iterable<Batch> batches(List<Blueprint> blueprints) {
+    static Iterable<List<Program>> batches(List<Blueprint> blueprints) {
         // This gathers the actors that get errors in a few batches, so that the others are compiled only once.
         var sorted = blueprints.stream()
                 .sorted(Comparator.comparing(each -> each.riskyFeatures().toString()))
                 .toList();
-        var slices = new ArrayList<List<Blueprint>>();
-        for (var group : Defaults.V3.group(sorted, Blueprint::seed).values()) {
-            for (int i = 0; i < group.size(); i += BATCH_SIZE) {
-                slices.add(group.subList(i, Math.min(group.size(), i + BATCH_SIZE)));
-            }
-        }
-        return () -> slices.stream()
-                .map(each -> new Batch(
-                        each.stream().map(Blueprint::write).toList(),
-                        each.getFirst().defaults()))
+        return () -> sorted.stream()
+                .map(Blueprint::write)
+                .gather(Gatherers.windowFixed(BATCH_SIZE))
                 .iterator();
     }
 
     /** Compiles only the actors' own classes if there is a library, which then has the rest. */
-    static Build of(Batch batch, List<Path> library, Path folder) {
-        var build = new Build(batch.defaults(), library, folder);
-        build.add(batch.programs());
+    static Build of(List<Program> batch, List<Path> library, Path folder) {
+        var build = new Build(library, folder);
+        build.add(batch);
         return build;
     }
 
@@ -139,14 +127,7 @@ final class Build {
                 .map(Path::toString)
                 .collect(joining(File.pathSeparator));
         String[] options = {
-            defaults.option(),
-            "-cp",
-            classPath,
-            "--limit-modules=java.compiler",
-            "-Xmaxerrs",
-            NO_LIMIT,
-            "-Xmaxwarns",
-            NO_LIMIT
+            "-cp", classPath, "--limit-modules=java.compiler", "-Xmaxerrs", NO_LIMIT, "-Xmaxwarns", NO_LIMIT
         };
         try {
             return Compiled.withCasty(folder, sources, options);

@@ -3,7 +3,6 @@ package dev.casty.tests.classes;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 
-import dev.casty.tests.classes.Build.Batch;
 import dev.casty.tests.classes.Verdict.Kind;
 import dev.casty.tests.classes.Verdict.Violation;
 import dev.casty.tests.fixtures.Scratch;
@@ -47,7 +46,7 @@ final class Checker {
         return smaller.isEmpty() ? violation : shrink(smaller.getFirst());
     }
 
-    private void checkBatch(Batch batch, List<Path> library, Consumer<Verdict> verdicts) throws IOException {
+    private void checkBatch(List<Program> batch, List<Path> library, Consumer<Verdict> verdicts) throws IOException {
         var folder = Files.createTempDirectory(scratch, "classes");
         try {
             var build = Build.of(batch, library, folder);
@@ -56,7 +55,7 @@ final class Checker {
                     each -> verdicts.accept(judge(each, build.diagnostics).orElseThrow()));
             var equal = run(build, library, folder, verdicts);
             if (library.isEmpty()) {
-                checkPrecompiled(new Batch(equal, batch.defaults()), folder, verdicts);
+                checkPrecompiled(equal, folder, verdicts);
             }
         } finally {
             Scratch.delete(folder);
@@ -64,7 +63,7 @@ final class Checker {
     }
 
     /** An actor that equals the plain object must also do so if its superclasses come from another module. */
-    private void checkPrecompiled(Batch batch, Path classes, Consumer<Verdict> verdicts) throws IOException {
+    private void checkPrecompiled(List<Program> batch, Path classes, Consumer<Verdict> verdicts) throws IOException {
         try (var files = Files.walk(classes)) {
             for (var each : files.filter(file -> Files.isRegularFile(file)
                             && file.getFileName().toString().contains(Program.ACTOR))
@@ -72,11 +71,9 @@ final class Checker {
                 Files.delete(each);
             }
         }
-        var subclasses = batch.programs().stream()
-                .filter(each -> each.layers().size() > 1)
-                .toList();
+        var subclasses = batch.stream().filter(each -> each.layers().size() > 1).toList();
 
-        checkBatch(new Batch(subclasses, batch.defaults()), List.of(classes), verdict -> {
+        checkBatch(subclasses, List.of(classes), verdict -> {
             if (verdict instanceof Violation found) {
                 var detail = found.kind() + ": " + found.detail();
                 verdicts.accept(new Violation(found.program(), Kind.WRONG_IF_PRECOMPILED, found.suspects(), detail));

@@ -1,6 +1,5 @@
 package dev.casty.tests.classes;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,12 +172,10 @@ final class Part {
         return operation.endsWith(";") || operation.endsWith("}");
     }
 
-    /** Adds the operation {@link #REFUSE}, unless the defaults keep the changes of a refused message. */
+    /** Adds the operation {@link #REFUSE}. */
     void refuseAfter(String statements) {
-        if (program.blueprint().defaults() != Defaults.V1) {
-            refusedChange = statements;
-            program.declareRefusal();
-        }
+        refusedChange = statements;
+        program.declareRefusal();
     }
 
     void show(String... expressions) {

@@ -3,7 +3,6 @@ package dev.casty.tests.deployments;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.RepairAction;
 import dev.casty.tests.deployments.Trial.Session;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Project;
 import dev.casty.tests.fixtures.Scratch;
 import dev.casty.tests.fixtures.TestSchema;
@@ -45,16 +44,14 @@ final class Checker {
             var batch = LongStream.range(firstSeed + done, firstSeed + Math.min(count, done + ACTORS_PER_BATCH))
                     .mapToObj(Releases::of)
                     .toList();
-            for (var group : Defaults.NEWEST.group(batch, Releases::seed).entrySet()) {
-                check(group.getValue(), group.getKey(), awaitsCleanup, scratch, tally);
-            }
+            check(batch, awaitsCleanup, scratch, tally);
         }
     }
 
-    private static void check(List<Releases> batch, Defaults defaults, boolean awaitsCleanup, Path scratch, Tally tally)
+    private static void check(List<Releases> batch, boolean awaitsCleanup, Path scratch, Tally tally)
             throws IOException {
         var folder = Files.createTempDirectory(scratch, "batch");
-        var project = new Project(folder, defaults);
+        var project = new Project(folder);
         var schema = TestSchema.create();
         try (var before = compile(project, batch, Releases::before);
                 var after = compile(project, batch, Releases::after)) {

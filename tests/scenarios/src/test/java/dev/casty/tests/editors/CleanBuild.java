@@ -3,7 +3,6 @@ package dev.casty.tests.editors;
 import static java.util.stream.Collectors.joining;
 
 import dev.casty.tests.fixtures.Compiled;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Scratch;
 import java.io.File;
 import java.io.IOException;
@@ -44,7 +43,6 @@ final class CleanBuild {
         var classes = Files.createDirectories(output.resolve("classes"));
         var generated = Files.createDirectories(output.resolve("generated"));
         var options = List.of(
-                Defaults.NEWEST.option(),
                 "-g",
                 "--limit-modules=java.compiler",
                 "-d",

@@ -2,7 +2,6 @@ package dev.casty.tests.editors;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,9 +25,7 @@ final class EclipseProjects {
             workspace.write(module + "/.settings/org.eclipse.jdt.apt.core.prefs", """
                 org.eclipse.jdt.apt.aptEnabled=true
                 org.eclipse.jdt.apt.genSrcDir=%s
-                org.eclipse.jdt.apt.processorOptions/%s
-                """.formatted(
-                            Workspace.GENERATED, Defaults.NEWEST.option().substring("-A".length())));
+                """.formatted(Workspace.GENERATED));
             workspace.write(module + "/.settings/org.eclipse.jdt.core.prefs", """
                 org.eclipse.jdt.core.compiler.compliance=25
                 org.eclipse.jdt.core.compiler.source=25

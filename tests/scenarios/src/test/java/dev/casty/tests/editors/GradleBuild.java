@@ -2,7 +2,6 @@ package dev.casty.tests.editors;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,12 +44,8 @@ final class GradleBuild implements IncrementalBuild, AutoCloseable {
                     annotationProcessor files(%s)
                     %s
                 }
-                tasks.withType(JavaCompile).configureEach { options.compilerArgs += '%s' }
                 """.formatted(
-                            quoted(Tools.RUNTIME),
-                            quoted(Tools.PROCESSOR),
-                            projects.collect(joining("\n")),
-                            Defaults.NEWEST.option()));
+                            quoted(Tools.RUNTIME), quoted(Tools.PROCESSOR), projects.collect(joining("\n"))));
         }
     }
 

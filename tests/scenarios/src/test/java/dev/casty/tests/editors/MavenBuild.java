@@ -2,7 +2,6 @@ package dev.casty.tests.editors;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,11 +57,11 @@ final class MavenBuild {
                 <plugin>
                   <artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
                   <configuration>
-                    <compilerArgs><arg>-processorpath</arg><arg>%s</arg><arg>%s</arg></compilerArgs>
+                    <compilerArgs><arg>-processorpath</arg><arg>%s</arg></compilerArgs>
                   </configuration>
                 </plugin>
               </plugins></build>
             </project>
-            """.formatted(name, contents, processors, Defaults.NEWEST.option());
+            """.formatted(name, contents, processors);
     }
 }

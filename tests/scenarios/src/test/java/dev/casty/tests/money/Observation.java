@@ -7,8 +7,7 @@ import java.util.Map;
  * The results that a user sees once the faults of a run have ended, and the oracle that judges them.
  *
  * @param holds the stuck effects, a saga's reason to wait for an operator, and the error of a client's last attempt
- * @param step the step at which an unfinished saga is
- * @param hazards the health warnings about code that may lose or duplicate data
+ *  @param hazards the health warnings about code that may lose or duplicate data
  * @param reports what tells an operator that the books may be wrong. For a saga, that is only the final {@code health()}
  * @param isRefusedBeforeCrash whether the run has crashed after a site had refused
  */
@@ -16,7 +15,6 @@ record Observation(
         Ending ending,
         Map<String, Long> balances,
         List<String> holds,
-        String step,
         List<String> hazards,
         List<String> reports,
         boolean isRefusedBeforeCrash) {

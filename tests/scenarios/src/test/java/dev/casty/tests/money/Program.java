@@ -11,7 +11,7 @@ sealed interface Program permits HandlerProgram, SagaProgram {
 
     String name();
 
-    /** Returns whether the program follows the rules of version 3, which must then accept it. */
+    /** Returns whether the program follows the guide's rules, so that Casty must accept it. */
     boolean isCareful();
 
     /** Returns the balances after a success. Their sum is zero. */

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one program in a simulation of its own. It uses only the public API, so it also works with released jars. */
+/** Runs one program in a simulation of its own.  */
 final class Runner {
     private static final Duration COMMIT = Duration.ofMillis(100);
     private static final Duration LATEST_CRASH = Duration.ofSeconds(5);
@@ -31,7 +31,6 @@ final class Runner {
     private final World world;
     private final List<String> holds = new ArrayList<>();
     private final List<String> hazards = new ArrayList<>();
-    private String step = "";
     private boolean isRefusedBeforeCrash;
 
     /** The running system, for the ledger, which actors use on their own threads. */
@@ -125,12 +124,11 @@ final class Runner {
         var reports = program instanceof SagaProgram
                 ? system.health().reasons().stream().map(Health.Reason::text).toList()
                 : Stream.concat(hazards.stream(), deadLetters().stream()).toList();
-        return new Observation(ending, balances, holds, step, hazards, reports, isRefusedBeforeCrash);
+        return new Observation(ending, balances, holds, hazards, reports, isRefusedBeforeCrash);
     }
 
     private Ending sagaEnding() {
         var status = simulation.await(client.ask(simulation.system(), program.name(), Client.Request.STATUS));
-        step = status.step();
         if (status.needsOperator()) {
             holds.add(status.reason());
         }

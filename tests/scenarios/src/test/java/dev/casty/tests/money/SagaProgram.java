@@ -30,7 +30,7 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
             Transfer.UNAWAITED_ASK,
             Transfer.START_HOOK);
 
-    /** Version 3 accepts these, but a failure can leave their outcome unknown. */
+    /** Casty accepts these, but a failure can leave their outcome unknown. */
     private static final List<Transfer> INDIRECT = List.of(
             Transfer.TELLER_CALL,
             Transfer.TELLER_ASK,
@@ -71,26 +71,7 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
      *
      * @param mails whether it ends with a request to a service, whose site has the step's name
      */
-    record Step(String name, Kind kind, List<Leg> legs, boolean mails, boolean hasTimeout) {
-        /** Returns whether it makes only calls, one transaction, or one external request with its id, and is undone in the same way. */
-        boolean hasDocumentedShape() {
-            boolean isSingle = legs.size() == 1
-                    && List.of(Transfer.ONCE_TRANSACTION, Transfer.PROVIDED_BANK)
-                            .contains(legs.getFirst().transfer())
-                    && legs.getFirst().reversal() == legs.getFirst().transfer();
-            return !mails
-                    && (isSingle
-                            || legs.stream()
-                                    .allMatch(each -> each.transfer().isCall()
-                                            && each.reversal().isCall()
-                                            && !each.followsRequest()));
-        }
-
-        /** Whether the saga keeps retrying one of its calls, which its receiver has done in part, in place of a withdrawal. */
-        boolean outlastsItsTimeout() {
-            return kind != Kind.UNDOABLE && legs.stream().anyMatch(each -> each.transfer() == Transfer.BROKER_CALL);
-        }
-    }
+    record Step(String name, Kind kind, List<Leg> legs, boolean mails, boolean hasTimeout) {}
 
     /** Every fourth saga is careful. */
     static SagaProgram generate(long seed) {
@@ -136,14 +117,6 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
         return (isRetryRefused && !payout.transfer().isCommittedWithSender())
                 || (faults.outlastsRetention()
                         && legs().anyMatch(each -> each.transfer().hasExpiringId()));
-    }
-
-    boolean hasDocumentedShape() {
-        return steps.stream().allMatch(Step::hasDocumentedShape);
-    }
-
-    boolean outlastsTimeoutOf(String step) {
-        return steps.stream().anyMatch(each -> each.name().equals(step) && each.outlastsItsTimeout());
     }
 
     boolean lacksUndo() {

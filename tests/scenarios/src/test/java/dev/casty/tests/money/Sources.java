@@ -3,7 +3,6 @@ package dev.casty.tests.money;
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.tests.fixtures.Compiled;
-import dev.casty.tests.fixtures.Defaults;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,13 +76,11 @@ final class Sources {
         (form == Form.PRECOMPILED_SUPERCLASS ? library : application).put(name + ".java", HEADER + declaration);
     }
 
-    Compiled compile(Path folder, Defaults defaults) {
+    Compiled compile(Path folder) {
         // The compiler looks for each name in all jars and modules, so it gets only those that the programs need.
         var classPath =
                 folder + File.pathSeparator + classPathOf(Actor.class, ActorSystem.class, Nullable.class, World.class);
-        String[] options = {
-            defaults.option(), "-cp", classPath, "--limit-modules=java.compiler", "-Xlint:none", "-implicit:none"
-        };
+        String[] options = {"-cp", classPath, "--limit-modules=java.compiler", "-Xlint:none", "-implicit:none"};
         if (!library.isEmpty()) {
             Compiled.withCasty(folder, library, options).requireSuccess();
         }

@@ -61,10 +61,6 @@ enum Transfer {
         return this == DELIVERY || this == CALL;
     }
 
-    boolean isCall() {
-        return template.startsWith("ctx.call");
-    }
-
     /** Returns whether the money is in the bank's books, and not in an account's. */
     boolean isBookedByBank() {
         return isExternal() || template.contains("Teller") || template.contains("Cashier") || this == BOOKKEEPER_ASK;

@@ -6,8 +6,7 @@ import java.util.List;
  * One run of a program in one form.
  *
  * @param run the index in {@link Program#runs}
- * @param step the step at which an unfinished saga is
- * @param result the outcome with the ending and the balances, which is compared between forms and releases
+ *  @param result the outcome with the ending and the balances, which is compared between forms
  */
 record Trial(
         Program program,
@@ -15,7 +14,6 @@ record Trial(
         Form form,
         Outcome outcome,
         String result,
-        String step,
         boolean hasHazard,
         boolean isRefusedBeforeCrash,
         String details) {
@@ -24,20 +22,12 @@ record Trial(
         var result = outcome + " " + seen.ending() + " " + seen.balances();
         var details = List.of(seen.holds(), seen.hazards(), seen.reports()).toString();
         return new Trial(
-                program,
-                run,
-                form,
-                outcome,
-                result,
-                seen.step(),
-                !seen.hazards().isEmpty(),
-                seen.isRefusedBeforeCrash(),
-                details);
+                program, run, form, outcome, result, !seen.hazards().isEmpty(), seen.isRefusedBeforeCrash(), details);
     }
 
     static Trial rejected(Program program, int run, Form form, String error) {
         var outcome = Outcome.REJECTED_BY_COMPILER;
-        return new Trial(program, run, form, outcome, outcome.name(), "", false, false, error);
+        return new Trial(program, run, form, outcome, outcome.name(), false, false, error);
     }
 
     String key() {

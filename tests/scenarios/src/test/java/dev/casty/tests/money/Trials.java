@@ -2,7 +2,6 @@ package dev.casty.tests.money;
 
 import dev.casty.tests.classes.Diagnostic;
 import dev.casty.tests.fixtures.ApplicationLoader;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Scratch;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -18,16 +16,14 @@ import java.util.stream.Stream;
 
 /** Compiles programs in batches, and runs each in every form. */
 final class Trials {
-    static final String FORMS = "casty.forms";
+    private static final String FORMS = "casty.forms";
 
     private static final int BATCH_SIZE = 50;
 
-    private final Defaults defaults;
     private final Path scratch;
     private final List<Trial> trials = new ArrayList<>();
 
-    private Trials(Defaults defaults, Path scratch) {
-        this.defaults = defaults;
+    private Trials(Path scratch) {
         this.scratch = scratch;
     }
 
@@ -39,22 +35,8 @@ final class Trials {
                 : Stream.of(listed.split(",")).map(Form::valueOf).toList();
     }
 
-    /** Runs with a release's jars. Takes the first seed, the number of seeds, the defaults and a file for the right runs. */
-    public static void main(String[] args) throws Exception {
-        var programs = Program.generate(Long.parseLong(args[0]), Integer.parseInt(args[1]));
-        var trials = run(programs, Defaults.valueOf(args[2]), Scratch.untilExit("money"));
-        var right = new Properties();
-        trials.stream()
-                .filter(each -> each.outcome() == Outcome.RIGHT)
-                .forEach(each -> right.setProperty(each.key(), each.result()));
-        try (var out = Files.newBufferedWriter(Path.of(args[3]))) {
-            right.store(out, "");
-        }
-        System.out.print(summary(trials));
-    }
-
-    static List<Trial> run(List<Program> programs, Defaults defaults, Path scratch) throws Exception {
-        var all = new Trials(defaults, scratch);
+    static List<Trial> run(List<Program> programs, Path scratch) throws Exception {
+        var all = new Trials(scratch);
         // A batch with a rejected class is compiled twice, so the likely rejections share the last batches.
         var sorted = new ArrayList<>(programs);
         sorted.sort(Comparator.comparing(each -> each instanceof SagaProgram saga && saga.lacksUndo()));
@@ -94,7 +76,7 @@ final class Trials {
     }
 
     private void runBatch(List<Program> programs, Form form) throws Exception {
-        var compiled = new Sources(programs, form).compile(Files.createTempDirectory(scratch, "batch"), defaults);
+        var compiled = new Sources(programs, form).compile(Files.createTempDirectory(scratch, "batch"));
         var accepted = withoutRejected(programs, form, Diagnostic.parse(compiled.output()));
         if (accepted.size() < programs.size()) {
             runBatch(accepted, form);

@@ -3,7 +3,6 @@ package dev.casty.tests.reports;
 import static java.util.Objects.requireNonNull;
 
 import dev.casty.tests.fixtures.ApplicationLoader;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Project;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +18,7 @@ final class Build implements AutoCloseable {
     private final Map<String, ApplicationLoader> packages = new HashMap<>();
 
     Build(List<Program> programs, Path scratch) throws IOException {
-        for (var group : Defaults.NEWEST.group(programs, Program::seed).entrySet()) {
-            compile(group.getValue(), new Project(scratch, group.getKey()));
-        }
-    }
-
-    private void compile(List<Program> programs, Project project) throws IOException {
+        var project = new Project(scratch);
         for (int number : List.of(1, 2)) {
             if (number == 2) {
                 deleteReplacedProjections(programs, project.schema());

@@ -2,12 +2,10 @@ package dev.casty.tests.reports;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.casty.annotation.Projection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Writes the source code of one release of a program. */
 final class Sources {
@@ -107,10 +105,6 @@ final class Sources {
 
     private static final List<String> BATCH_OPTIONS =
             List.of("", ", batchSize = 3", ", partitionBy = Projection.EMITTER");
-
-    /** False with the jars of an earlier release. */
-    private static final boolean HAS_BATCH_OPTIONS = Stream.of(Projection.class.getMethods())
-            .anyMatch(each -> each.getName().equals("batchSize"));
 
     private final Program program;
     private final ReleaseShape release;
@@ -220,9 +214,7 @@ final class Sources {
                         shape.name(),
                         when(shape.includesTills(), ", Till.class"),
                         shape.partitions(),
-                        when(
-                                HAS_BATCH_OPTIONS,
-                                BATCH_OPTIONS.get(Math.floorMod(shape.name().hashCode(), BATCH_OPTIONS.size()))),
+                        BATCH_OPTIONS.get(Math.floorMod(shape.name().hashCode(), BATCH_OPTIONS.size())),
                         shape.className(),
                         handlers.indent(4),
                         when(!program.setup().usesJpa(), "Connection connection"),

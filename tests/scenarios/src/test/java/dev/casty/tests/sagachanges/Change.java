@@ -1,6 +1,5 @@
 package dev.casty.tests.sagachanges;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.List;
 import java.util.Locale;
 
@@ -32,8 +31,8 @@ enum Change {
             "debit:by=debit2 approval debit2 credit!"),
     CHANGE_THE_KIND_OF_A_STEP("debit note credit!", "debit note:by=approval approval credit!"),
     DROP_AN_UNDO("debit credit approval", "debit credit:by=credit2 credit2!:pointOfNoReturn approval"),
-    ADD_AN_UNDO_TO_THE_POINT_OF_NO_RETURN("debit credit! approval", "debit credit approval"),
-    DECLARE_THE_POINT_OF_NO_RETURN("debit credit! approval", "debit credit!:pointOfNoReturn approval"),
+    ADD_AN_UNDO_TO_THE_POINT_OF_NO_RETURN("debit credit!:pointOfNoReturn approval", "debit credit approval"),
+    DECLARE_THE_POINT_OF_NO_RETURN("debit approval credit!", "debit approval credit!:pointOfNoReturn"),
     MAKE_A_STEP_OPTIONAL("debit tip approval credit!", "debit tip:optional approval credit!"),
     ADD_A_PAIR("debit approval credit!", "fee debit approval collect:when=paidFee credit!"),
     ADD_A_PAIR_AND_ROLL_BACK(
@@ -72,11 +71,6 @@ enum Change {
     /** Returns the indexes of the releases in the order of their deployment. */
     List<Integer> deployments() {
         return deployments;
-    }
-
-    /** Version 3 rejects a point of no return that is not declared, unless it is the last step. */
-    boolean compilesWith(Defaults defaults) {
-        return defaults != Defaults.V3 || releases.stream().noneMatch(each -> each.contains("! "));
     }
 
     String steps(int release) {

@@ -8,14 +8,12 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.StepInterceptor;
 import dev.casty.testkit.Release;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.readmodels.Application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,10 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each change passes the schema check, and every saga that is running through it moves all of its money or none. */
@@ -37,8 +34,7 @@ class SagaAdviceTest {
     private static final String UNDONE = "UNDONE {}";
     private static final int UNLIMITED = 1_000;
 
-    private static final List<Defaults> VERSIONS = List.of(Defaults.V2, Defaults.V3);
-    private static final Map<Defaults, List<Application>> RELEASES = new EnumMap<>(Defaults.class);
+    private static final List<Application> RELEASES = new ArrayList<>();
 
     private enum Fate {
         COMPLETED,
@@ -48,28 +44,18 @@ class SagaAdviceTest {
     }
 
     /** Compiling and running all changes takes a minute, so that happens only before a release. */
-    private static Stream<Change> compiled(Defaults defaults) {
+    private static Stream<Change> compiled() {
         return Depth.isBeforeRelease()
-                ? Stream.of(Change.values()).filter(each -> each.compilesWith(defaults))
+                ? Stream.of(Change.values())
                 : Stream.of(Change.MOVE_A_STEP_UP_AND_ROLL_BACK, Change.RETIRE_A_PAIR, Change.HIDE_A_REPLACEMENT);
     }
 
-    static Stream<Arguments> advised() {
-        return VERSIONS.stream()
-                .flatMap(defaults -> compiled(defaults)
-                        .filter(each -> each != Change.HIDE_A_REPLACEMENT)
-                        .map(each -> Arguments.of(each, defaults)));
+    static Stream<Change> advised() {
+        return compiled().filter(each -> each != Change.HIDE_A_REPLACEMENT);
     }
 
     @BeforeAll
     static void compile(@TempDir Path folder) throws IOException {
-        for (var each : VERSIONS) {
-            RELEASES.put(each, compileReleases(folder, each));
-        }
-    }
-
-    private static List<Application> compileReleases(Path folder, Defaults defaults) throws IOException {
-        var releases = new ArrayList<Application>();
         var schema = Files.createTempFile(folder, "casty", ".schema");
         for (int each = 0; each < Change.MAX_RELEASES; each++) {
             int release = each;
@@ -79,26 +65,24 @@ class SagaAdviceTest {
                     Files.readAllLines(schema).stream()
                             .filter(line -> !line.contains(accepted))
                             .collect(Collectors.joining("\n")));
-            releases.add(Application.compile(
+            RELEASES.add(Application.compile(
                     folder,
-                    compiled(defaults)
-                            .map(change -> SagaSource.of(change, release, defaults))
+                    compiled()
+                            .map(change -> SagaSource.of(change, release))
                             .collect(Collectors.joining("", SagaSource.BOOKS, "")),
-                    compiled(defaults)
+                    compiled()
                                     .map(change -> SagaSource.commands(change, release))
                                     .collect(Collectors.joining())
                             + "case \"balances\" -> BooksRef.of(system, words[1]).ask(new GetBalances());",
-                    defaults.option(),
                     "-Acasty.schema=" + schema,
                     "-Acasty.schema.update=true"));
         }
-        return releases;
     }
 
     @ParameterizedTest
     @MethodSource("advised")
-    void followingTheAdviceNeitherCreatesNorLosesMoney(Change change, Defaults defaults) {
-        var outcomes = run(change, defaults);
+    void followingTheAdviceNeitherCreatesNorLosesMoney(Change change) {
+        var outcomes = run(change);
 
         assertThat(outcomes).allSatisfy((saga, outcome) -> {
             if (saga.startsWith(Fate.REFUSED.name())) {
@@ -109,17 +93,16 @@ class SagaAdviceTest {
         });
     }
 
-    @ParameterizedTest
-    @FieldSource("VERSIONS")
-    void aReplacementThatIsNotDeclaredCreatesMoney(Defaults defaults) {
-        assertThat(run(Change.HIDE_A_REPLACEMENT, defaults)).containsValue("COMPLETED {payee=100, transit=-100}");
+    @Test
+    void aReplacementThatIsNotDeclaredCreatesMoney() {
+        assertThat(run(Change.HIDE_A_REPLACEMENT)).containsValue("COMPLETED {payee=100, transit=-100}");
     }
 
     /** Returns the phase and the balances with which each saga ends. */
-    private static Map<String, String> run(Change change, Defaults defaults) {
+    private static Map<String, String> run(Change change) {
         var outcomes = new TreeMap<String, String>();
         Simulation.run(1, new MemoryJournal(), sim -> {
-            var rollout = new Rollout(sim, change, RELEASES.get(defaults));
+            var rollout = new Rollout(sim, change, RELEASES);
             for (int release :
                     change.deployments().subList(0, change.deployments().size() - 1)) {
                 rollout.startAtEveryPosition(release);

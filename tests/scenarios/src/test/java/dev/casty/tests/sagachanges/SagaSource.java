@@ -1,6 +1,5 @@
 package dev.casty.tests.sagachanges;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ final class SagaSource {
 
     private SagaSource() {}
 
-    static String of(Change change, int release, Defaults defaults) {
+    static String of(Change change, int release) {
         var steps = change.steps(release);
         return """
             @Saga @Keyed("%s") abstract class Job {
@@ -70,9 +69,7 @@ final class SagaSource {
             """.formatted(
                         change.prefix(),
                         steps.contains("owesFee"),
-                        Stream.of(steps.split(" "))
-                                .map(each -> step(each, defaults))
-                                .collect(Collectors.joining("\n")))
+                        Stream.of(steps.split(" ")).map(SagaSource::step).collect(Collectors.joining("\n")))
                 .replace("Job", change.className());
     }
 
@@ -88,7 +85,7 @@ final class SagaSource {
                 .replace("Job", change.className());
     }
 
-    private static String step(String text, Defaults defaults) {
+    private static String step(String text) {
         var words = text.split(":", -1);
         if (text.equals("approval")) {
             return "@Await void approval(Approve approval) {}";
@@ -96,9 +93,7 @@ final class SagaSource {
         var name = words[0].replace("!", "");
         var annotations = new StringBuilder();
         var elements = new ArrayList<String>();
-        if (defaults == Defaults.V3) {
-            elements.add("trustRefusal = true"); // the steps only make calls, although they take a StepId
-        }
+        elements.add("trustRefusal = true"); // the steps only make calls, although they take a StepId
         for (var each : List.of(words).subList(1, words.length)) {
             var value = '"' + each.replaceFirst(".*=", "") + '"';
             switch (each.replaceFirst("=.*", "")) {

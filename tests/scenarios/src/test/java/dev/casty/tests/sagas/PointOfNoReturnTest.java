@@ -124,21 +124,6 @@ class PointOfNoReturnTest {
     }
 
     @Test
-    void anOlderReleaseRefusesASagaOnlyWhileItWaits() {
-        for (boolean isResolved : new boolean[] {false, true}) {
-            Sales.simulate(sales -> {
-                sales.market().closed.add("broker");
-                sales.place();
-                if (isResolved) {
-                    sales.sale().ask(Resolve.skip("credit"));
-                    sales.settled();
-                }
-                assertThat(sales.isMarked()).isEqualTo(!isResolved);
-            });
-        }
-    }
-
-    @Test
     void aDeclaredPointRefusesACancellationOnceItsCallsAreMade() {
         Sales.simulate(sales -> {
             sales.market().failing.add("seller");

@@ -6,18 +6,17 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.SagaStatus;
 import dev.casty.testkit.Simulation;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A simulation with one {@link Sale}. */
-record Sales(Simulation sim, Market market, MemoryJournal journal) {
+record Sales(Simulation sim, Market market) {
     static void simulate(Consumer<Sales> test) {
         var market = Market.install();
-        var journal = new MemoryJournal();
-        Simulation.run(1, journal, sim -> test.accept(new Sales(sim.provide(Market.class, market), market, journal)));
+        Simulation.run(
+                1, new MemoryJournal(), sim -> test.accept(new Sales(sim.provide(Market.class, market), market)));
     }
 
     SaleRef sale() {
@@ -44,17 +43,6 @@ record Sales(Simulation sim, Market market, MemoryJournal journal) {
         return Stream.of("buyer", "seller", "broker", "club")
                 .map(each -> (int) (TillRef.of(sim.system(), each).ask(new Till.Read()) - 1_000))
                 .toList();
-    }
-
-    /** Ends the simulation, and returns whether an older release would refuse the sale's state. */
-    boolean isMarked() {
-        var path = sale().path();
-        sim.close();
-        try (var open = journal.open()) {
-            return open.read(path).entries().stream()
-                    .anyMatch(each ->
-                            new String(each.payload(), StandardCharsets.ISO_8859_1).contains("saga obligations"));
-        }
     }
 
     List<String> deadLetters() {

@@ -9,6 +9,7 @@ import dev.casty.Health;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.Operations;
+import dev.casty.saga.Resolve;
 import dev.casty.saga.StepInterceptor;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
@@ -101,7 +102,9 @@ final class Application {
 
     void resolve(History history, String step, Run.Decision decision) {
         history.note("the operator decides: " + decision + " " + step);
-        Operator.resolve(client.saga(node(), history.run.key()), step, decision);
+        client.saga(node(), history.run.key())
+                .as(Resolve.class)
+                .send(new Resolve(step, Resolve.Action.valueOf(decision.name())));
     }
 
     /** Makes the booking of a step unless it exists, as an operator does before skipping the step. */

@@ -1,7 +1,6 @@
 package dev.casty.tests.workflows;
 
 import dev.casty.tests.classes.Diagnostic;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,8 +10,8 @@ import java.util.regex.Pattern;
 /** Both releases of some saga classes, compiled as a user's build would, with a {@code casty.schema}. */
 record Build(List<SagaShape> sagas, CompiledRelease first, CompiledRelease second) implements AutoCloseable {
     /** Reports each class that has an error, and compiles the others. */
-    static Build compile(List<SagaShape> sagas, Defaults defaults, Path scratch, Tally tally) {
-        var project = new Project(scratch, defaults);
+    static Build compile(List<SagaShape> sagas, Path scratch, Tally tally) {
+        var project = new Project(scratch);
         var first = project.compile(Sources.of(sagas, false));
         var last = first.succeeded() ? project.compile(Sources.of(sagas, true)) : first;
         var diagnostics = Diagnostic.parse(last.output());
@@ -34,7 +33,7 @@ record Build(List<SagaShape> sagas, CompiledRelease first, CompiledRelease secon
         if (remaining.size() == sagas.size()) {
             throw new IllegalStateException("the actors that all sagas share must compile:\n" + last.output());
         }
-        return compile(remaining, defaults, scratch, tally);
+        return compile(remaining, scratch, tally);
     }
 
     @Override

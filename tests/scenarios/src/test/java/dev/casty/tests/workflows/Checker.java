@@ -2,7 +2,6 @@ package dev.casty.tests.workflows;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.casty.tests.fixtures.Defaults;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -25,18 +24,16 @@ final class Checker {
                 var sagas = LongStream.range(firstSeed + i, firstSeed + Math.min(i + BATCH_SIZE, classes))
                         .mapToObj(ShapeGenerator::generate)
                         .toList();
-                Defaults.V3
-                        .group(sagas, SagaShape::seed)
-                        .forEach((defaults, group) -> checkBatch(group, defaults, scratch, tally));
+                checkBatch(sagas, scratch, tally);
             }
         } finally {
             logger.setLevel(level);
         }
     }
 
-    private static void checkBatch(List<SagaShape> sagas, Defaults defaults, Path scratch, Tally tally) {
-        var twins = sagas.stream().filter(each -> isExtractable(each, defaults)).map(SagaShape::extracted);
-        try (var build = Build.compile(Stream.concat(sagas.stream(), twins).toList(), defaults, scratch, tally)) {
+    private static void checkBatch(List<SagaShape> sagas, Path scratch, Tally tally) {
+        var twins = sagas.stream().map(SagaShape::extracted);
+        try (var build = Build.compile(Stream.concat(sagas.stream(), twins).toList(), scratch, tally)) {
             for (var saga :
                     build.sagas().stream().filter(each -> !each.isExtracted()).toList()) {
                 tally.add(saga);
@@ -48,12 +45,6 @@ final class Checker {
                 }
             }
         }
-    }
-
-    /** Versions 1 and 2 classify a step by its body, and miss a service that a record's method reaches statically. */
-    private static boolean isExtractable(SagaShape saga, Defaults defaults) {
-        return defaults == Defaults.V3
-                || saga.steps().stream().noneMatch(each -> each.has(StepShape.Trait.STATIC_SERVICE));
     }
 
     /** Requires the same balances with and without extracted methods, unless a run waits for an operator. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
-import dev.casty.tests.fixtures.Defaults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +13,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks generated sagas, with 100 runs of each class. */
 @Slow
@@ -40,25 +37,17 @@ class GeneratedSagasTest {
     }
 
     @Test
-    void extractingAPayoutIntoARecordChangesNothingInVersion3(@TempDir Path scratch) {
+    void extractingAPayoutIntoARecordChangesNothing(@TempDir Path scratch) {
         var payout = Set.of(StepShape.Trait.STATIC_SERVICE, StepShape.Trait.DECLARED_POINT);
 
-        assertThat(extractPayout(payout, Defaults.V3, scratch)).isEmpty();
+        assertThat(extractPayout(payout, scratch)).isEmpty();
     }
 
     @Test
-    void version3RejectsAnUndeclaredPayoutInBothShapes(@TempDir Path scratch) {
-        assertThat(extractPayout(Set.of(StepShape.Trait.STATIC_SERVICE), Defaults.V3, scratch))
+    void anUndeclaredPayoutIsRejectedInBothShapes(@TempDir Path scratch) {
+        assertThat(extractPayout(Set.of(StepShape.Trait.STATIC_SERVICE), scratch))
                 .extracting(Finding::kind)
                 .containsExactly(Violation.Kind.COMPILE_ERROR, Violation.Kind.COMPILE_ERROR);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"V1", "V2"})
-    void olderVersionsStillRefundAPayoutThatIsExtractedIntoARecord(Defaults defaults, @TempDir Path scratch) {
-        assertThat(extractPayout(Set.of(StepShape.Trait.STATIC_SERVICE), defaults, scratch))
-                .isNotEmpty()
-                .allMatch(each -> each.saga().isExtracted() && each.kind() != Violation.Kind.COMPILE_ERROR);
     }
 
     @Test
@@ -79,7 +68,7 @@ class GeneratedSagasTest {
         var script = new Script(1, Script.Topology.SHARED_JOURNAL, 2, List.of(new Script.Wave(runs, events, false)));
         var tally = new Tally();
 
-        try (var build = Build.compile(List.of(saga), Defaults.V3, scratch, tally)) {
+        try (var build = Build.compile(List.of(saga), scratch, tally)) {
             Runner.run(saga, script, build, tally);
         }
 
@@ -87,7 +76,7 @@ class GeneratedSagasTest {
         assertThat(tally.completed).isEqualTo(runs.size());
     }
 
-    private static List<Finding> extractPayout(Set<StepShape.Trait> payout, Defaults defaults, Path scratch) {
+    private static List<Finding> extractPayout(Set<StepShape.Trait> payout, Path scratch) {
         var steps = List.of(
                 new StepShape(0, StepShape.Work.CALL, Set.of(StepShape.Trait.UNDOABLE)),
                 new StepShape(1, StepShape.Work.EXTERNAL, payout),
@@ -96,7 +85,7 @@ class GeneratedSagasTest {
                 1, steps, new SagaShape.Change(SagaShape.Change.Kind.RENAME, 0, 0), false, false, false, false);
         var tally = new Tally();
 
-        try (var build = Build.compile(List.of(saga, saga.extracted()), defaults, scratch, tally)) {
+        try (var build = Build.compile(List.of(saga, saga.extracted()), scratch, tally)) {
             if (build.sagas().size() == 2) {
                 Checker.compareShapes(
                         saga, ScriptGenerator.generate(saga).getFirst().withoutRaces(), build, tally);

@@ -1,7 +1,6 @@
 package dev.casty.tests.workflows;
 
 import dev.casty.saga.SagaStatus.Phase;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.workflows.Run.Decision;
 import dev.casty.tests.workflows.SagaShape.Change;
 import dev.casty.tests.workflows.StepShape.Trait;
@@ -20,8 +19,7 @@ final class Oracle {
         UNDO_REFUSED,
         FAILED_PAST_THE_POINT,
         POINT_PARTLY_DONE,
-        POINT_WITH_UNKNOWN_OUTCOME,
-        POINT_WITH_OPAQUE_CODE
+        POINT_WITH_UNKNOWN_OUTCOME
     }
 
     private final SagaShape saga;
@@ -89,19 +87,12 @@ final class Oracle {
             return Wait.FAILED_PAST_THE_POINT;
         }
         require(step.isIrreversible(), Kind.NEEDLESS_WAIT, "the saga could be undone");
-        if (step.work().books()) {
+        // A saga doesn't rely on method bodies, so any attempt that wasn't refused may have had an external effect.
+        if (step.work().books() || outcome.hasNone(step)) {
             return Wait.POINT_WITH_UNKNOWN_OUTCOME;
-        } else if (isOpaque(step) && outcome.hasNone(step)) {
-            return Wait.POINT_WITH_OPAQUE_CODE;
         }
-        require(!outcome.hasNone(step), Kind.NEEDLESS_WAIT, "the accounts know that the step had no effect");
         require(!outcome.hasAll(step), Kind.NEEDLESS_WAIT, "the accounts know that the step is done");
         return Wait.POINT_PARTLY_DONE;
-    }
-
-    /** Version 3 doesn't rely on method bodies, so any attempt that wasn't refused may have had an external effect. */
-    private boolean isOpaque(StepShape step) {
-        return step.has(Trait.OPAQUE) || saga.isExtracted() || Defaults.forSeed(saga.seed()) == Defaults.V3;
     }
 
     private void checkAmounts() throws Violation {

@@ -1,6 +1,5 @@
 package dev.casty.tests.workflows;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.workflows.SagaShape.Change;
 import dev.casty.tests.workflows.StepShape.Trait;
 import dev.casty.tests.workflows.StepShape.Work;
@@ -12,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * Derives a saga class from a seed. The class follows the guide: its steps can be undone up to a point of no return,
- * which it declares unless version 1 or 2 infers it from an undo method that always precedes it.
+ * which it declares.
  */
 final class ShapeGenerator {
     private static final List<Work> EFFECTS = List.of(
@@ -46,7 +45,7 @@ final class ShapeGenerator {
         }
         var change = change();
         if (!dice.oneIn(4)) {
-            addPointOfNoReturn(change, Defaults.forSeed(seed));
+            addPointOfNoReturn();
         }
         return new SagaShape(seed, List.copyOf(steps), change, dice.oneIn(3), dice.oneIn(3), dice.oneIn(2), false);
     }
@@ -67,8 +66,7 @@ final class ShapeGenerator {
         return new Change(kind, step, dice.oneOf(positions));
     }
 
-    private void addPointOfNoReturn(Change change, Defaults defaults) {
-        boolean isInferred = defaults != Defaults.V3 && steps.stream().anyMatch(each -> alwaysOwesUndo(each, change));
+    private void addPointOfNoReturn() {
         boolean isPast = false;
         for (int i = 0, count = dice.between(1, 3); i < count; i++) {
             if (i > 0 && dice.oneIn(2)) {
@@ -81,19 +79,12 @@ final class ShapeGenerator {
             }
             if (isPast && step.legs().size() == 1 && dice.oneIn(3)) {
                 step = step.with(Trait.OPTIONAL);
-            } else if (!isPast && (!isInferred || dice.oneIn(4))) {
+            } else if (!isPast) {
                 step = step.with(Trait.DECLARED_POINT);
             }
             isPast |= !step.has(Trait.CONDITIONAL);
             steps.add(step);
         }
-    }
-
-    private static boolean alwaysOwesUndo(StepShape step, Change change) {
-        return step.has(Trait.UNDOABLE)
-                && !step.has(Trait.OPTIONAL)
-                && !step.has(Trait.CONDITIONAL)
-                && (change.step() != step.number() || change.kind() == Change.Kind.RENAME);
     }
 
     private StepShape waitingStep() {

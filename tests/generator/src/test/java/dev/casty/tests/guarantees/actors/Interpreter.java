@@ -1,7 +1,6 @@
 package dev.casty.tests.guarantees.actors;
 
 import dev.casty.Cancellable;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.execution.Declined;
 import dev.casty.tests.guarantees.execution.InjectedFailure;
 import dev.casty.tests.guarantees.execution.World;
@@ -72,8 +71,7 @@ final class Interpreter {
                     .HANDLED; // The run has failed. Doing nothing ends a livelock long before the simulation would.
         }
         boolean refuses = effect != 0 && world.refuses(effect);
-        if (commands.contains(new Command.Refuse())
-                && (refuses || world.program().defaults() == Defaults.V1)) {
+        if (commands.contains(new Command.Refuse()) && refuses) {
             ctx.refuse(new InjectedFailure(true));
             return Result.REFUSED;
         }

@@ -3,7 +3,6 @@ package dev.casty.tests.guarantees.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.bank.Bank;
 import dev.casty.tests.guarantees.bank.Workload;
 import dev.casty.tests.guarantees.oracle.Oracle;
@@ -91,13 +90,11 @@ final class Banker {
     }
 
     /**
-     * Version 3 of the defaults doesn't judge a step by its body. If a step times out after a restart, it may therefore
+     * A saga doesn't judge a step by its body. If a step times out after a restart, it may therefore
      * have done other work than its transaction, and the transaction of its undo method waits for an operator.
      */
     private boolean finishPayments() {
-        if (world.program().defaults() == Defaults.V3) {
-            workload.skipNeedlessRefunds(bank(), saga -> wasStuck(saga, "which may not have taken effect"));
-        }
+        workload.skipNeedlessRefunds(bank(), saga -> wasStuck(saga, "which may not have taken effect"));
         return workload.finishPayments(bank(), saga -> wasStuck(saga, "NoReplyException"));
     }
 

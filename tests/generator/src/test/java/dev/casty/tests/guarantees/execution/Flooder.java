@@ -1,13 +1,11 @@
 package dev.casty.tests.guarantees.execution;
 
-import dev.casty.ActorSystem;
 import dev.casty.tests.guarantees.market.Market;
 import dev.casty.tests.guarantees.market.Receipts;
 import dev.casty.tests.guarantees.market.Sale;
 import dev.casty.tests.guarantees.oracle.Oracle;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Program;
-import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Aspect;
 import dev.casty.tests.guarantees.trace.Observation.Audited;
@@ -40,7 +38,7 @@ final class Flooder {
     void request(Action.Flood flood) {
         int number = receipts.size();
         var nodes = deployment.nodes();
-        var market = market(nodes.get(number % nodes.size()));
+        var market = new Market(nodes.get(number % nodes.size()));
         var timeout = Duration.ofMillis(flood.timeoutMillis());
         receipts.start(market, new Sale(number, number % flood.stalls(), flood.busyMillis(), timeout), flood.way());
         if (number % REQUESTS_PER_REPETITION == 0) {
@@ -73,18 +71,6 @@ final class Flooder {
     }
 
     private Market market() {
-        return market(deployment.nodes().getFirst());
-    }
-
-    private Market market(ActorSystem node) {
-        try {
-            return world.loader(deployment.release(node))
-                    .loadClass(ReleaseLoader.STALLS + ".TypedMarket")
-                    .asSubclass(Market.class)
-                    .getConstructor(ActorSystem.class)
-                    .newInstance(node);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the release has no market", e);
-        }
+        return new Market(deployment.nodes().getFirst());
     }
 }

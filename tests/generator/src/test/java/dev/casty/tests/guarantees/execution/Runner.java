@@ -105,7 +105,7 @@ public final class Runner {
         compileReleases(program, style);
         // Simulated threads are virtual. Any other thread belongs to a system that another test has left running.
         try (var log = new LogRecorder(Thread::isVirtual)) {
-            return ReleaseLoader.of(Release.FIRST, program.defaults(), style)
+            return ReleaseLoader.of(Release.FIRST, program.retryLimit(), style)
                     .as(() -> program.storage().isCluster()
                             ? inCluster(program, kinds, style, log, observer)
                             : inOneProcess(program, kinds, style, log, observer));
@@ -172,7 +172,7 @@ public final class Runner {
     private static void compileReleases(Program program, Style style) {
         for (var action : program.actions()) {
             if (action instanceof Action.Deploy deploy) {
-                ReleaseLoader.of(deploy.release(), program.defaults(), style);
+                ReleaseLoader.of(deploy.release(), program.retryLimit(), style);
             }
         }
     }

@@ -3,7 +3,6 @@ package dev.casty.tests.guarantees.execution;
 import dev.casty.ActorSystem;
 import dev.casty.AskTimeoutException;
 import dev.casty.Cancellable;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.pools.JobLog;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
@@ -76,7 +75,7 @@ public final class World {
     }
 
     ReleaseLoader loader(Release release) {
-        return ReleaseLoader.of(release, program.defaults(), style);
+        return ReleaseLoader.of(release, program.retryLimit(), style);
     }
 
     Client client(Release release) {
@@ -163,7 +162,7 @@ public final class World {
 
     /** Whether the handler of an effect has yet to fail the given number of times. Counts the failure. */
     public boolean handlerFails(int effect, int failures) {
-        boolean isFixed = isRepaired && failures == Command.ALWAYS && program.defaults() != Defaults.V1;
+        boolean isFixed = isRepaired && failures == Command.ALWAYS;
         return handlerFailures.merge(effect, 1, Integer::sum) <= failures && !isFixed;
     }
 

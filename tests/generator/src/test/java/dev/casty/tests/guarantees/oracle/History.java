@@ -3,11 +3,11 @@ package dev.casty.tests.guarantees.oracle;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Remedy;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
@@ -224,12 +224,13 @@ final class History {
         return Optional.ofNullable(inspections.get(actor));
     }
 
-    /** Whether a failing effect is retried until it succeeds. A later release limits the deliveries that it creates. */
+    /** Whether a failing effect is retried until it succeeds. A release may limit the deliveries that it creates. */
     boolean isUnlimited(Effect effect) {
         boolean mayHaveLimit = effect.sender().equals(Program.RELAY)
-                ? !all(Deployed.class).isEmpty()
+                ? trace.program().retryLimit() != RetryLimit.NONE
+                        || !all(Deployed.class).isEmpty()
                 : all(Limited.class).stream().anyMatch(each -> each.effect() == effect.id());
-        return effect.isNeverGivenUp() || trace.program().defaults() != Defaults.V1 && !mayHaveLimit;
+        return effect.isNeverGivenUp() || !mayHaveLimit;
     }
 
     /** Whether an operator requested one of these remedies for the effect. */

@@ -153,7 +153,7 @@ public enum Kind {
     ROLLBACK_LEAVES_TRACE(29),
     /** A program has another outcome if all its messages are plain asks. */
     WAY_IN_MATTERS(29),
-    /** A handler that returned a failed stage was committed or rolled back, against the promise of its defaults. */
+    /** A handler that returned a failed stage was committed. */
     FAILED_STAGE_MISHANDLED(29),
     /** A program has another outcome, or another order between two actors, in one process with a journal in memory. */
     DIFFERS_FROM_ONE_PROCESS(30),

@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
+import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Stuck;
 import dev.casty.tests.guarantees.trace.Observation.Warning;
@@ -79,14 +80,16 @@ class OracleTest {
     @Test
     void aDeadLetterNeedsACause() {
         var delivery = commit(DELIVER);
+        trace.add(at -> new Limited(at, delivery.id(), 3));
         trace.add(at -> new DeadLetter(at, "b", delivery.id()));
 
         assertThat(settle(0)).containsExactly(Kind.NEEDLESS_DEAD_LETTER);
     }
 
     @Test
-    void aFailingDeliveryMayBeDeadLettered() {
+    void aFailingDeliveryWithALimitMayBeDeadLettered() {
         var delivery = commit(DELIVER);
+        trace.add(at -> new Limited(at, delivery.id(), 3));
         trace.attempt(delivery, 0, Result.FAILED);
         trace.add(at -> new DeadLetter(at, "b", delivery.id()));
 

@@ -84,8 +84,13 @@ class PromisesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PLAIN, FAILED,", "EVENT, FAILED, GIVEN_UP", "COMPENSATION, FAILED, GIVEN_UP", "EVENT, REFUSED,"})
-    void onlyARefusalEndsAnEventOrACompensation(Command.Terms terms, Observation.Result result, Kind expected) {
+    @CsvSource({
+        "PLAIN, FAILED, GIVEN_UP",
+        "EVENT, FAILED, GIVEN_UP",
+        "COMPENSATION, FAILED, GIVEN_UP",
+        "EVENT, REFUSED,"
+    })
+    void onlyARefusalEndsAnEffectWithoutALimit(Command.Terms terms, Observation.Result result, Kind expected) {
         var effect = commit(terms);
         trace.attempt(effect, 0, result);
         trace.add(at -> new DeadLetter(at, "b", effect.id()));

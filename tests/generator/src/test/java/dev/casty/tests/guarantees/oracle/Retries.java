@@ -18,8 +18,8 @@ import java.util.List;
 
 /** Checks the retry policy, and that failures are logged (rules 11 and 12). */
 final class Retries {
-    /** The limit in version 1 of the defaults. Later versions have none, which {@link Promises} checks. */
-    private static final int DEFAULT_ATTEMPTS = 3;
+    /** The highest limit that a release declares. {@link Promises} checks the effects without one. */
+    private static final int FIRST_LIMIT = 3;
     /** More than any supervision in a program grants. */
     private static final int MAX_ATTEMPTS = 12;
     /** The minute after which a warning is due, with a margin for a runtime that only looks at the next attempt. */
@@ -66,7 +66,8 @@ final class Retries {
         if (failures > MAX_ATTEMPTS && !history.mayEnd(handler) && !history.mayEnd(effect.sender())) {
             violations.add(Violation.of(Kind.TOO_MANY_ATTEMPTS, "%s failed %d times", effect, failures));
         } else if (failures > 0
-                && failures < DEFAULT_ATTEMPTS
+                && failures < FIRST_LIMIT
+                && history.attempts(effect, Result.REFUSED).isEmpty()
                 && history.isParked(effect)
                 && program.setup(handler).supervision() == Setup.OnFailure.DEFAULT
                 && !history.mayBeDeaf(handler)
@@ -92,7 +93,7 @@ final class Retries {
                 .filter(each -> each.effect() == effect.id())
                 .mapToInt(Limited::attempts)
                 .findFirst()
-                .orElse(DEFAULT_ATTEMPTS);
+                .orElseThrow();
         var failures = history.attempts(effect, Result.FAILED);
         boolean isRefused = !history.attempts(effect, Result.REFUSED).isEmpty();
         if (history.isParked(effect) && !isRefused && failures.size() < limit || exceeds(effect, limit)) {

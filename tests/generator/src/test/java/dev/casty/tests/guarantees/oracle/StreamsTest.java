@@ -2,9 +2,9 @@ package dev.casty.tests.guarantees.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
@@ -42,8 +42,8 @@ class StreamsTest {
                 new Probing(at(5)),
                 new Snapshot(at(6), "worker", 2, List.of(), true)));
         all.addAll(List.of(seen));
-        var trace =
-                new Trace(new Program(Storage.MEMORY, Defaults.V1, 0, false, List.of(), List.of()), all, at(1_000_000));
+        var trace = new Trace(
+                new Program(Storage.MEMORY, RetryLimit.NONE, 0, false, List.of(), List.of()), all, at(1_000_000));
         return new Streams(new History(trace))
                 .check().stream().map(Violation::kind).toList();
     }

@@ -1,8 +1,8 @@
 package dev.casty.tests.guarantees.oracle;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
@@ -97,6 +97,7 @@ final class TraceBuilder {
     }
 
     private Trace trace() {
-        return new Trace(new Program(Storage.MEMORY, Defaults.V1, 0, false, List.of(), List.of()), observations, now());
+        return new Trace(
+                new Program(Storage.MEMORY, RetryLimit.NONE, 0, false, List.of(), List.of()), observations, now());
     }
 }

@@ -6,8 +6,7 @@ import java.util.Optional;
 /** An instruction that a durable actor interprets. Each message carries a list of commands for its handler. */
 public sealed interface Command {
     /**
-     * The number of failures of a handler that never succeeds. If the defaults retry it forever, it is repaired when
-     * the program's faults have ended.
+     * The number of failures of a handler that never succeeds. It is repaired when the program's faults have ended.
      */
     int ALWAYS = Integer.MAX_VALUE;
 
@@ -198,8 +197,7 @@ public sealed interface Command {
     /**
      * Refuses the message after all its other commands, which must be rolled back.
      *
-     * @param isThrown whether to throw a declared refusal. Version 1 of the defaults doesn't roll back
-     *     {@code ctx.refuse}
+     * @param isThrown whether to throw a declared refusal, rather than call {@code ctx.refuse}
      */
     record Decline(boolean isThrown) implements Command {}
 

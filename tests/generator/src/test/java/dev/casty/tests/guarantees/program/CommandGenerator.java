@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -34,10 +33,8 @@ final class CommandGenerator {
     private final SplittableRandom random;
     private final List<Feature> features;
     private final List<String> names;
-    private final Defaults defaults;
 
-    CommandGenerator(SplittableRandom random, List<Feature> features, List<String> names, Defaults defaults) {
-        this.defaults = defaults;
+    CommandGenerator(SplittableRandom random, List<Feature> features, List<String> names) {
         this.random = random;
         this.features = new ArrayList<>(features);
         this.names = names;
@@ -116,7 +113,7 @@ final class CommandGenerator {
                         random.nextInt(4) == 0
                                 ? new Command.Unwatch(oneOf(names))
                                 : new Command.Watch(oneOf(names), body(Trigger.SIGNAL, depth, inChild));
-                    case DECLINE -> new Command.Decline(defaults == Defaults.V1 || random.nextBoolean());
+                    case DECLINE -> new Command.Decline(random.nextBoolean());
                     case DEFER -> new Command.Defer(random.nextInt(3_000), false);
                     case CALL -> call(depth, inChild);
                     case REMIND -> remind(delayMillis(), false, body(Trigger.REMINDER, depth, inChild));

@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,13 +38,12 @@ final class FloodGenerator {
         actions.add(new Action.Wait(storage.isCluster() ? (int) Program.REBALANCING_MILLIS : 0));
         for (int left = choices.between(2, 3); left > 0; left--) {
             if (choices.oneIn(3)) {
-                var release = choices.oneIn(4) ? Release.FIRST : Release.OLDER;
-                actions.add(new Action.Deploy(release, storage.isOneProcess(), choices.oneIn(2)));
+                actions.add(new Action.Deploy(Release.FIRST, storage.isOneProcess(), choices.oneIn(2)));
             }
             addFlood();
             actions.add(new Action.Wait(choices.between(0, 4_000)));
         }
-        return new Program(storage, Defaults.NEWEST, seed, false, List.of(), List.copyOf(actions));
+        return new Program(storage, RetryLimit.NONE, seed, false, List.of(), List.copyOf(actions));
     }
 
     private void addFlood() {

@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +34,6 @@ public final class Generator {
             Feature.SCHEDULES);
 
     private final Storage storage;
-    private final Defaults defaults;
     private final SplittableRandom random;
     private final List<Feature> features;
     private final List<Feature> added;
@@ -51,7 +49,6 @@ public final class Generator {
             Set<Feature> required) {
         this.storage = storage;
         this.permittedFaults = permittedFaults;
-        defaults = Defaults.forSeed(seed);
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
@@ -84,7 +81,7 @@ public final class Generator {
         boolean newArguments = storage.isOneProcess() && generator.features.contains(Feature.NEW_ARGUMENTS);
         var actors = generator.names.stream().map(generator::setup).toList();
         var actions = new CallGenerator(seed, generator.added).rewrite(generator.actions());
-        var program = new Program(storage, Defaults.forSeed(seed), seed, newArguments, actors, actions);
+        var program = new Program(storage, RetryLimit.forSeed(seed), seed, newArguments, actors, actions);
         if (generator.features.containsAll(List.of(Feature.STASH, Feature.DELETE))) {
             program = new StashGenerator(seed).addTo(program);
         }
@@ -145,7 +142,7 @@ public final class Generator {
     }
 
     private List<Action> actions() {
-        var commands = new CommandGenerator(random, features, names, defaults);
+        var commands = new CommandGenerator(random, features, names);
         var actions = new ArrayList<Action>();
         for (int left = random.nextInt(2, MAX_ACTIONS); left > 0; left--) {
             int node = random.nextInt(MAX_ACTORS);

@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,10 +20,7 @@ final class OutboxGenerator {
         var keyed = names.stream().filter(each -> each.endsWith(Program.KEYED)).toList();
         receivers = keyed.isEmpty() ? List.of("worker-0" + Program.KEYED) : keyed;
         commands = new CommandGenerator(
-                random,
-                features.stream().filter(each -> each != Feature.CALL).toList(),
-                receivers,
-                Defaults.forSeed(seed));
+                random, features.stream().filter(each -> each != Feature.CALL).toList(), receivers);
     }
 
     Program addTo(Program program) {

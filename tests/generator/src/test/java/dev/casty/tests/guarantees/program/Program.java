@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -11,7 +10,12 @@ import java.util.function.UnaryOperator;
  * @param newArguments whether each restart of a single node changes the actors' constructor arguments
  */
 public record Program(
-        Storage storage, Defaults defaults, long seed, boolean newArguments, List<Setup> actors, List<Action> actions) {
+        Storage storage,
+        RetryLimit retryLimit,
+        long seed,
+        boolean newArguments,
+        List<Setup> actors,
+        List<Action> actions) {
     /** The name of the non-durable actor that calls the external system. */
     public static final String GATEWAY = "gateway";
 
@@ -127,23 +131,23 @@ public record Program(
     }
 
     Program withActors(List<Setup> changed) {
-        return new Program(storage, defaults, seed, newArguments, changed, actions);
+        return new Program(storage, retryLimit, seed, newArguments, changed, actions);
     }
 
     public Program withActions(List<Action> changed) {
-        return new Program(storage, defaults, seed, newArguments, actors, changed);
+        return new Program(storage, retryLimit, seed, newArguments, actors, changed);
     }
 
-    public Program withDefaults(Defaults other) {
+    public Program withRetryLimit(RetryLimit other) {
         return new Program(storage, other, seed, newArguments, actors, actions);
     }
 
     public Program withSeed(long other) {
-        return new Program(storage, defaults, other, newArguments, actors, actions);
+        return new Program(storage, retryLimit, other, newArguments, actors, actions);
     }
 
     public Program on(Storage other) {
-        return new Program(other, defaults, seed, newArguments, actors, actions);
+        return new Program(other, retryLimit, seed, newArguments, actors, actions);
     }
 
     /**

@@ -11,7 +11,5 @@ public enum Release {
      * Is compiled without the schema check, and renames the worker but gives its messages no stable names. The first
      * release can't read them, so it is deployed to all nodes at once and never rolled back.
      */
-    ONE_WAY,
-    /** The first release with stalls that shed nothing, like a node of an earlier version. */
-    OLDER
+    ONE_WAY
 }

@@ -39,7 +39,7 @@ public final class Shrinker {
                 : Stream.of(
                         actions.subList(0, actions.size() / 2), actions.subList(actions.size() / 2, actions.size()));
         var sameArguments =
-                new Program(program.storage(), program.defaults(), program.seed(), false, program.actors(), actions);
+                new Program(program.storage(), program.retryLimit(), program.seed(), false, program.actors(), actions);
         return Stream.of(
                         actions.stream()
                                 .map(Object::getClass)

@@ -3,7 +3,6 @@ package dev.casty.tests.guarantees.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Seeds;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.Checker;
 import dev.casty.tests.guarantees.Selection;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
     private static Program program(List<Setup> actors, Action... actions) {
-        return new Program(Storage.MEMORY, Defaults.NEWEST, 7, false, actors, List.of(actions));
+        return new Program(Storage.MEMORY, RetryLimit.NONE, 7, false, actors, List.of(actions));
     }
 
     @Test
@@ -27,7 +26,7 @@ class ShrinkerTest {
         var shrunk = Shrinker.shrink(failing, each -> Notation.print(each).contains("Delete"), Duration.ofMinutes(1));
 
         assertThat(Notation.print(shrunk)).isEqualTo("""
-            Program(MEMORY, V3, 7, false, [], [
+            Program(MEMORY, NONE, 7, false, [], [
                 Ask(0, "a", [Deliver("b", PLAIN, [Delete()])])
             ])
             """);

@@ -1,6 +1,5 @@
 package dev.casty.tests.guarantees.program;
 
-import dev.casty.tests.fixtures.Defaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +22,6 @@ final class StepGenerator {
 
     private final Storage storage;
     private final long seed;
-    private final Defaults defaults;
     private final Choices choices;
 
     /** Most steps go to one actor, so that they meet each other's work. */
@@ -32,7 +30,6 @@ final class StepGenerator {
     StepGenerator(Storage storage, long seed) {
         this.storage = storage;
         this.seed = seed;
-        defaults = Defaults.forSeed(seed);
         choices = new Choices(seed, Feature.SERIAL);
         subject = choices.oneOf(NAMES);
     }
@@ -43,7 +40,7 @@ final class StepGenerator {
         for (int left = choices.between(3, restarts ? 4 : MAX_STEPS); left > 0; left--) {
             actions.addAll(restarts ? stepDuringRestart() : steps());
         }
-        return new Program(storage, defaults, seed, false, List.of(), List.copyOf(actions));
+        return new Program(storage, RetryLimit.NONE, seed, false, List.of(), List.copyOf(actions));
     }
 
     /** A move loses the work in memory, so these steps have none. The client's node keeps running. */
@@ -98,12 +95,7 @@ final class StepGenerator {
         if (choices.oneIn(3) && canParticipate(actor)) {
             return new Action.Step(node, actor, Way.ABORTED_TRANSACTION, List.copyOf(commands));
         }
-        int stop = commands.indexOf(new Command.StopChild());
-        if (defaults == Defaults.V1 && stop >= 0) {
-            // Its successor would start at once, so the child really stops, and only a restart brings it back.
-            commands.subList(stop, commands.size()).removeIf(Command.Spawn.class::isInstance);
-        }
-        commands.add(new Command.Decline(defaults == Defaults.V1 || choices.oneIn(2)));
+        commands.add(new Command.Decline(choices.oneIn(2)));
         return new Action.Step(node, actor, way(actor), List.copyOf(commands));
     }
 

@@ -18,7 +18,7 @@ final class Changes {
         changeComponents();
         replaceFollower();
         changeHandlers();
-        changeRetries();
+        limitAttempts(1);
         changeShop(release);
         changeBank();
         if (release == Release.ONE_WAY) {
@@ -53,10 +53,10 @@ final class Changes {
         sources.replace("Worker", "published\\(message", "delivery(message");
     }
 
-    private void changeRetries() {
-        sources.replace("Worker", "DELIVERY_ATTEMPTS = 0", "DELIVERY_ATTEMPTS = 1");
-        sources.replace("Worker", "void delivery\\(", "@Retry(maxAttempts = 1) $0");
-        sources.replace("Worker", "void published\\(", "@Retry(maxAttempts = 1) $0");
+    void limitAttempts(int attempts) {
+        sources.replace("Worker", "DELIVERY_ATTEMPTS = 0", "DELIVERY_ATTEMPTS = " + attempts);
+        sources.replace("Worker", "void delivery\\(", "@Retry(maxAttempts = " + attempts + ") $0");
+        sources.replace("Worker", "void published\\(", "@Retry(maxAttempts = " + attempts + ") $0");
     }
 
     /** Adds a column, an event's component and a step, and renames a step. A release that stays rolled back must not run its new step. */

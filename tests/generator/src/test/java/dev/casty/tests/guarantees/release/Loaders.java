@@ -1,14 +1,13 @@
 package dev.casty.tests.guarantees.release;
 
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.fixtures.Project;
 import dev.casty.tests.fixtures.Scratch;
 import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +18,18 @@ final class Loaders {
     private static final List<String> LISTINGS =
             List.of(ReleaseLoader.LISTINGS + "actors", ReleaseLoader.LISTINGS + "scheduled");
 
-    private record Key(Release release, Defaults defaults, Style style) {}
+    private record Key(Release release, RetryLimit limit, Style style) {}
 
     private final Map<Key, ReleaseLoader> loaders = new HashMap<>();
-    private final Map<Defaults, String> firstSchemas = new EnumMap<>(Defaults.class);
     private final Path root = Scratch.untilExit("casty-releases");
+    private @Nullable String firstSchema;
 
-    synchronized ReleaseLoader get(Release release, Defaults defaults, Style style) {
-        var key = new Key(release, defaults, style);
+    /** The later releases have a retry limit of their own. */
+    synchronized ReleaseLoader get(Release release, RetryLimit limit, Style style) {
+        var key = new Key(release, release == Release.FIRST ? limit : RetryLimit.NONE, style);
         try {
             if (!loaders.containsKey(key)) {
-                loaders.put(key, load(release, defaults, style));
+                loaders.put(key, load(key));
             }
             return loaders.get(key);
         } catch (IOException e) {
@@ -37,19 +37,11 @@ final class Loaders {
         }
     }
 
-    private ReleaseLoader load(Release release, Defaults defaults, Style style) throws IOException {
-        if (release == Release.OLDER) {
-            var stalls = new Sources(ReleaseLoader.STALLS).files();
-            return loaderOf(
-                    ReleaseLoader.STALLS,
-                    new Project(root, Defaults.V2)
-                            .compile(stalls)
-                            .requireSuccess()
-                            .folder());
-        } else if (release == Release.FIRST && defaults == Defaults.NEWEST && style == Style.ORIGINAL) {
+    private ReleaseLoader load(Key key) throws IOException {
+        if (key.equals(new Key(Release.FIRST, RetryLimit.NONE, Style.ORIGINAL))) {
             return loaderOf(null, Files.createTempDirectory(root, "first"));
         }
-        return loaderOf(ReleaseLoader.PACKAGE, compile(release, defaults, style));
+        return loaderOf(ReleaseLoader.PACKAGE, compile(key.release(), key.limit(), key.style()));
     }
 
     private static ReleaseLoader loaderOf(@Nullable String ownPackage, Path classes) throws IOException {
@@ -60,26 +52,28 @@ final class Loaders {
     }
 
     /** The schema check would demand a stable name for each message of the one-way release. */
-    private Path compile(Release release, Defaults defaults, Style style) throws IOException {
-        var project = new Project(root, defaults);
+    private Path compile(Release release, RetryLimit limit, Style style) throws IOException {
+        var project = new Project(root);
         var sources = new Sources();
         if (release != Release.FIRST) {
             new Changes(sources).apply(release);
+        } else if (limit == RetryLimit.THREE_ATTEMPTS) {
+            new Changes(sources).limitAttempts(3);
         }
         style.apply(sources);
         if (release == Release.COMPATIBLE || release == Release.MIGRATING) {
-            Files.writeString(project.schema(), firstSchema(defaults));
+            Files.writeString(project.schema(), firstSchema());
         }
         return project.compile(sources.files()).requireSuccess().folder();
     }
 
-    private String firstSchema(Defaults defaults) throws IOException {
-        if (!firstSchemas.containsKey(defaults)) {
-            var project = new Project(root, defaults);
+    private String firstSchema() throws IOException {
+        if (firstSchema == null) {
+            var project = new Project(root);
             project.compile(new Sources().files(), "-proc:only").requireSuccess();
-            firstSchemas.put(defaults, Files.readString(project.schema()));
+            firstSchema = Files.readString(project.schema());
         }
-        return firstSchemas.get(defaults);
+        return firstSchema;
     }
 
     /** Lists the checker's actors that the release takes from the classes of the tests. */

@@ -1,8 +1,8 @@
 package dev.casty.tests.guarantees.release;
 
 import dev.casty.tests.fixtures.ApplicationLoader;
-import dev.casty.tests.fixtures.Defaults;
 import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.program.RetryLimit;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -17,15 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The class loader of a release. A node runs the release of the thread that starts it.
  *
- * <p>The original first release with the newest defaults consists of the classes that were compiled with the tests. The others
+ * <p>The original first release without a retry limit consists of the classes that were compiled with the tests. The others
  * are compiled on first use, once for each JVM.
  */
 public final class ReleaseLoader extends ApplicationLoader {
     /** The package whose classes differ between releases. */
     public static final String PACKAGE = "dev.casty.tests.guarantees.actors";
-
-    /** The package that differs in {@link Release#OLDER}. */
-    public static final String STALLS = "dev.casty.tests.guarantees.stalls";
 
     static final String LISTINGS = "META-INF/casty/";
     private static final Loaders LOADERS = new Loaders();
@@ -40,8 +37,8 @@ public final class ReleaseLoader extends ApplicationLoader {
         this.ownPackage = ownPackage;
     }
 
-    public static ReleaseLoader of(Release release, Defaults defaults, Style style) {
-        return LOADERS.get(release, defaults, style);
+    public static ReleaseLoader of(Release release, RetryLimit limit, Style style) {
+        return LOADERS.get(release, limit, style);
     }
 
     static Path testClasses() {

@@ -20,11 +20,9 @@ final class Sources {
 
     /** Reads the first release. */
     Sources() throws IOException {
-        this(ReleaseLoader.PACKAGE);
-    }
-
-    Sources(String packageName) throws IOException {
-        var folder = ReleaseLoader.testClasses().resolve("../../src/test/java").resolve(packageName.replace('.', '/'));
+        var folder = ReleaseLoader.testClasses()
+                .resolve("../../src/test/java")
+                .resolve(ReleaseLoader.PACKAGE.replace('.', '/'));
         try (var files = Files.newDirectoryStream(folder, "[A-Z]*.java")) {
             for (var file : files) {
                 texts.put(file.getFileName().toString().replace(".java", ""), Files.readString(file));

@@ -1,4 +1,4 @@
-package dev.casty.tests.guarantees.stalls;
+package dev.casty.tests.guarantees.market;
 
 import dev.casty.Result;
 import dev.casty.annotation.Keyed;

@@ -1,5 +1,0 @@
-/** Tests of actors that are compiled with version 1 of the defaults. */
-@NullMarked
-package dev.casty.tests.defaults;
-
-import org.jspecify.annotations.NullMarked;

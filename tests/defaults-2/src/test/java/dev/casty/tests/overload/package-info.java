@@ -1,2 +1,0 @@
-/** Tests overload with the older defaults. */
-package dev.casty.tests.overload;
