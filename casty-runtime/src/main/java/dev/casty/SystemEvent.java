@@ -1,11 +1,12 @@
 package dev.casty;
 
+import dev.casty.telemetry.StuckEffect;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A notable event in an {@link ActorSystem}, such as a dead letter, a failure or a restart. Subscribe to events through
  * {@link ActorSystem#events}. They are also logged to the SLF4J logger {@code dev.casty.events}, limited to ten per
- * second for each event type.
+ * second for each event type. Shed requests and stuck effects are summarized there.
  *
  * @since 0.1.0
  */
@@ -78,6 +79,30 @@ public sealed interface SystemEvent {
      * @param waiting the approximate number of queued messages
      */
     record MailboxHighWater(String path, int waiting) implements SystemEvent {}
+
+    /**
+     * A request to a durable actor was dropped without being handled, because the actor, its journal or the caller's
+     * node is overloaded. The request is an ask, a call or a transaction, and its caller gets a failure. The event is
+     * published in the system that has dropped it.
+     *
+     * @param path the path of the intended receiver, or of a transaction's first participant in the order of paths
+     * @param message the message, or a placeholder for a transaction
+     */
+    record RequestShed(String path, Object message) implements SystemEvent {}
+
+    /**
+     * A delivery, reply or reminder has been failing or unanswered for a minute. The event is repeated at growing
+     * intervals while it remains stuck.
+     *
+     * @param effect the effect, with its age and the cause of its last failure
+     */
+    record EffectStuck(StuckEffect effect) implements SystemEvent {
+        /** Returns the path of the actor whose state contains the effect. */
+        @Override
+        public String path() {
+            return effect.sender();
+        }
+    }
 
     /**
      * A replicated actor with consistency {@code ONE} lost changes. Its state changed on both sides of a network

@@ -45,7 +45,7 @@ public interface SystemListener {
 
     /**
      * Called when a delivery, reply or reminder has been failing or unanswered for a minute, and again at growing
-     * intervals while it remains stuck.
+     * intervals while it remains stuck. {@link #event} gets the same report as a {@link SystemEvent.EffectStuck}.
      */
     default void effectStuck(StuckEffect effect) {}
 

@@ -161,6 +161,12 @@ final class EventHistory implements AutoCloseable {
                 new Description("its mailbox is growing faster than it handles messages", "", "");
             case SystemEvent.VersionOverwritten e ->
                 new Description("changes were lost: the other side of a partition wrote last", "", "");
+            case SystemEvent.RequestShed e -> new Description("shed because of overload", nameOf(e.message()), "");
+            case SystemEvent.EffectStuck e ->
+                new Description(
+                        "stuck on its way to " + e.effect().receiver(),
+                        e.effect().message(),
+                        e.effect().lastCause());
         };
     }
 

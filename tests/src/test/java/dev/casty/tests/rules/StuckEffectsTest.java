@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import dev.casty.SystemEvent;
 import dev.casty.depth.CapturedLog;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
@@ -53,13 +54,17 @@ class StuckEffectsTest {
                             heard.add(effect);
                         }
                     }));
+            var published = new ArrayList<StuckEffect>();
+            app.nodes()
+                    .forEach(node -> node.events()
+                            .subscribe(SystemEvent.EffectStuck.class, each -> published.add(each.effect())));
             app.script.failing.add("charge");
             call(app.teller("shop"), app.provider("bank"), "charge", "queued behind it");
             app.advance(ofSeconds(55));
             assertThat(stuck(app)).isEmpty();
 
             app.advance(ofSeconds(15));
-            assertThat(List.of(heard, stuck(app)))
+            assertThat(List.of(heard, published, stuck(app)))
                     .allSatisfy(reports -> assertThat(reports).singleElement().satisfies(effect -> {
                         assertThat(effect.sender()).endsWith("/shop");
                         assertThat(effect.receiver()).endsWith("/bank");

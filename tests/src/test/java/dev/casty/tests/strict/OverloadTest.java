@@ -3,6 +3,8 @@ package dev.casty.tests.strict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.SystemEvent.RequestShed;
+import dev.casty.depth.CapturedLog;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.SagaStatus.Phase;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each request keeps a {@link Stand} busy for 40 ms of simulated time, and has a timeout of one second. */
 class OverloadTest {
@@ -119,6 +122,46 @@ class OverloadTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ASK", "ONCE"})
+    void everyRequestThatIsNotHandledIsCountedAndPublished(Kind kind) {
+        aloneAndInCluster(on -> {
+            var events = shedEventsOf(on.nodes().get());
+            var all = overload(on, kind, "id");
+            on.advance(TIMEOUT.multipliedBy(3));
+
+            int dropped = all.size() - hot(on.system()).ask(new Stand.Count());
+            assertThat(dropped).isPositive().isEqualTo(shedCountOf(on.nodes().get()));
+            assertThat(events)
+                    .hasSize(dropped)
+                    .containsOnly(new RequestShed(hot(on.system()).path(), new Stand.Sell()));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLogHasTheFirstShedRequestAndTheNumberOfTheOthers(boolean closesEarly) {
+        try (var log = new CapturedLog()) {
+            var shed = new AtomicInteger();
+            Deployment.alone(on -> {
+                overload(on, Kind.ASK, "id");
+                on.advance(closesEarly ? TIMEOUT.multipliedBy(3) : Duration.ofMinutes(3));
+                shed.set(shedCountOf(List.of(on.system())));
+                assertThat(log.lines())
+                        .filteredOn(line -> line.contains(" shed "))
+                        .hasSize(closesEarly ? 1 : 2);
+            });
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains(" shed "))
+                    .satisfiesExactly(
+                            first -> assertThat(first).startsWith("WARN").contains("Stand.Sell for /", "hot was shed"),
+                            summary -> assertThat(summary)
+                                    .startsWith("WARN")
+                                    .contains(": " + (shed.get() - 1) + " more requests for " + Stand.class.getName()));
+        }
+    }
+
     @Test
     void aRepetitionGetsItsStoredReplyWhileNewRequestsAreShed() {
         aloneAndInCluster(on -> {
@@ -207,6 +250,7 @@ class OverloadTest {
     @Test
     void lateCallsAreWithdrawnSoThatOthersSucceed() {
         aloneAndInCluster(on -> {
+            var events = shedEventsOf(on.nodes().get());
             for (int each = 0; each < 400; each++) {
                 PurchaseRef.of(node(on, each), each).send(new Purchase.Begin());
                 on.advance(WORK.dividedBy(2));
@@ -223,6 +267,10 @@ class OverloadTest {
                     .isEqualTo(hot(on.system()).ask(new Stand.Count()));
             assertThat(Collections.frequency(phases.subList(300, 400), Phase.COMPLETED))
                     .isGreaterThanOrEqualTo(35);
+            assertThat(events)
+                    .isNotEmpty()
+                    .hasSizeLessThanOrEqualTo(Collections.frequency(phases, Phase.UNDONE))
+                    .hasSize(shedCountOf(on.nodes().get()));
         });
     }
 
@@ -242,6 +290,10 @@ class OverloadTest {
             assertThat(all.subList(1_500, 2_500))
                     .filteredOn(OverloadTest::hasSucceeded)
                     .hasSizeGreaterThanOrEqualTo(100);
+            assertThat(all)
+                    .filteredOn(OverloadTest::wasShed)
+                    .isNotEmpty()
+                    .hasSizeLessThanOrEqualTo(shedCountOf(List.of(sim.node(0))));
         });
     }
 
@@ -283,6 +335,7 @@ class OverloadTest {
         Deployment.alone(on -> {
             var system = on.system();
             leaveRoomFor(system, kind == Kind.ONCE ? 40 << 10 : 80 << 10);
+            var events = shedEventsOf(List.of(system));
             for (var round : List.of("first", "second")) {
                 var all = IntStream.range(0, 8)
                         .mapToObj(each -> kind.start(system, round + each))
@@ -297,6 +350,7 @@ class OverloadTest {
                 on.advance(TIMEOUT);
                 assertThat(all).filteredOn(OverloadTest::hasSucceeded).hasSize(5);
             }
+            assertThat(events).extracting(RequestShed::path).hasSize(6).hasSize(shedCountOf(List.of(system)));
         });
     }
 
@@ -377,6 +431,20 @@ class OverloadTest {
     private static boolean wasShed(Future<?> request) {
         return request.state() == Future.State.FAILED
                 && String.valueOf(request.exceptionNow()).contains("is overloaded");
+    }
+
+    private static List<RequestShed> shedEventsOf(List<? extends ActorSystem> nodes) {
+        var events = new ArrayList<RequestShed>();
+        nodes.forEach(node -> node.events().subscribe(RequestShed.class, events::add));
+        return events;
+    }
+
+    private static int shedCountOf(List<? extends ActorSystem> nodes) {
+        return nodes.stream()
+                .flatMap(node -> node.figures().stream())
+                .filter(each -> each.measure().name().equals("casty.shed.requests"))
+                .mapToInt(each -> (int) each.value())
+                .sum();
     }
 
     private static void leaveRoomFor(ActorSystem system, int bytes) {

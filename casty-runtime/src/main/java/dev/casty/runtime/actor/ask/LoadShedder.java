@@ -1,6 +1,7 @@
 package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskTimeoutException;
+import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.OutcomeCodec;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.time.Clock;
@@ -28,6 +29,7 @@ public final class LoadShedder {
     private static final long MAX_STEP_NANOS = GRACE_NANOS / 2;
 
     private final Clock clock;
+    private final EventBus events;
     private final Map<Traffic, Margin> margins = new ConcurrentHashMap<>();
 
     private static final int STRIPES = 1 << 10;
@@ -41,8 +43,9 @@ public final class LoadShedder {
      */
     private record Traffic(Class<?> actorClass, int stripe, long timeoutMagnitude) {}
 
-    public LoadShedder(Clock clock) {
+    public LoadShedder(Clock clock, EventBus events) {
         this.clock = clock;
+        this.events = events;
     }
 
     /** Whether an ask to this class may be rejected because of overload. */
@@ -57,6 +60,7 @@ public final class LoadShedder {
         boolean isShed =
                 deadline != null && !(ask.wasLoadedFor() && deadline.nanosLeft() > 0) && excludes(ask, deadline);
         if (isShed) {
+            publish(ask);
             ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
         }
         return isShed;
@@ -65,7 +69,15 @@ public final class LoadShedder {
     /** Whether a call that is about to reach its handler is too late, and must be handled as its own withdrawal. */
     public boolean withdraws(DeliveredMessage call) {
         var deadline = call.deadlineAt(clock.nanoTime());
-        return deadline != null && excludes(call, deadline);
+        boolean isShed = deadline != null && excludes(call, deadline);
+        if (isShed) {
+            publish(call);
+        }
+        return isShed;
+    }
+
+    private void publish(Ask ask) {
+        events.publishShed(ask.asked().path(), ask.asked().actorClass(), ask.message());
     }
 
     // ---- before a load
@@ -105,7 +117,9 @@ public final class LoadShedder {
         if (deadline == null || !((deadline.isLate() && deadline.nanosLeft() < loadNanos) || excludes(ask, deadline))) {
             ask.markLoadedFor();
             return false;
-        } else if (ask.tag() == null) {
+        }
+        publish(ask);
+        if (ask.tag() == null) {
             ask.fail(() -> OutcomeCodec.shed(ask.asked().path(), ask.message()));
         } else {
             var text = ask.asked().path() + " was too overloaded to look up " + Descriptions.name(ask.message())

@@ -88,6 +88,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         if (!mayBeShed() || reserve()) {
             attempt();
         } else {
+            system.eventBus().publishShed(path(), receiver.actorClass(), ask().message());
             ask().fail(() -> OutcomeCodec.shed(path(), ask().message()));
         }
     }

@@ -30,6 +30,7 @@ public final class EventBus implements Events {
     private final Outages outages;
     private final LossLog losses;
     private final Hazards hazards;
+    private final ShedLog shed;
     private final SystemListeners listeners;
     private final Set<Class<?>> keptByChildren = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> refusals = ConcurrentHashMap.newKeySet();
@@ -47,6 +48,7 @@ public final class EventBus implements Events {
         log = new SystemEventLog(system, clock);
         losses = new LossLog(log, clock);
         hazards = new Hazards(log, clock);
+        shed = new ShedLog(scheduler, executor, text -> warn(ShedLog.class, text));
         outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
 
@@ -131,9 +133,18 @@ public final class EventBus implements Events {
         listeners.effectCounters().add(actor, count, amount);
     }
 
-    /** Notifies the listeners of a stuck effect. */
-    public void publishStuck(StuckEffect effect) {
+    /** Publishes and counts a request that was dropped because of overload. The log has a summary. */
+    public void publishShed(String path, Class<?> actor, Object message) {
+        var event = new SystemEvent.RequestShed(path, message);
+        count(actor, Count.SHED_REQUESTS, 1);
+        log(path, () -> shed.add(event, actor));
+        notify(event, actor);
+    }
+
+    /** Publishes a stuck effect of an actor of this class. The caller logs it. */
+    public void publishStuck(StuckEffect effect, Class<?> sender) {
         listeners.effectStuck(effect);
+        notify(new SystemEvent.EffectStuck(effect), sender);
     }
 
     /** Warns, once for each class, of an idle keyed actor that can't be passivated because it has children. */
@@ -199,9 +210,10 @@ public final class EventBus implements Events {
         }
     }
 
-    /** Logs the failures that no summary has covered yet. Later failures are logged one by one. */
+    /** Logs the failures and the shed requests that no summary has covered yet. Later ones are logged one by one. */
     public void close() {
         outages.close().forEach(this::log);
+        shed.close();
     }
 
     @Override

@@ -169,6 +169,8 @@ final class SystemEventLog {
                         system,
                         path,
                         e.waiting());
+            case SystemEvent.RequestShed e -> {} // ShedLog summarizes these
+            case SystemEvent.EffectStuck e -> {} // and StuckEffectLog these
         }
     }
 

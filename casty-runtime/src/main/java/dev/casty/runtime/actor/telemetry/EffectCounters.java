@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the dead letters, calls, {@code once} requests and events of each durable actor class. Thread-safe. */
+/** Counts the dead letters, calls, {@code once} requests, shed requests and events of each durable actor class. Thread-safe. */
 public final class EffectCounters {
     private static final Measure DEAD = Measure.count(
             "casty.effects.failed", "messages", "Deliveries, replies and reminders that were dead-lettered.");
@@ -19,6 +19,8 @@ public final class EffectCounters {
             Measure.count("casty.calls", "calls", "Results of the actors' calls: done, refused or unknown.");
     private static final Measure REQUESTS = Measure.count(
             "casty.once.requests", "requests", "Attempts of once requests: handled, repeated or conflict.");
+    private static final Measure SHED = Measure.count(
+            "casty.shed.requests", "requests", "Asks, calls and transactions that were dropped because of overload.");
     private static final Measure EVENTS =
             Measure.count("casty.events", "events", "Emitted events, including those that a failure rolled back.");
     private static final Measure IGNORED = Measure.count(
@@ -37,6 +39,7 @@ public final class EffectCounters {
         REQUESTS_HANDLED(REQUESTS, "handled"),
         REQUESTS_REPEATED(REQUESTS, "repeated"),
         REQUESTS_IN_CONFLICT(REQUESTS, "conflict"),
+        SHED_REQUESTS(SHED, ""),
         EMITTED_EVENTS(EVENTS, ""),
         IGNORED_COMPONENTS(IGNORED, ""),
         EVENT_READERS(READERS, "");

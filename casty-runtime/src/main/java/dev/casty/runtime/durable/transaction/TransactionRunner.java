@@ -134,6 +134,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             var pending = transactions.holds().system.pendingRequests();
             if (!pending.reserve(paths, PENDING_BYTES)) {
                 record(Ending.INTERRUPTED);
+                transactions.publishShed(participants.getFirst());
                 throw new TransactionAbortedException(
                         "this run of the transaction was not started, because too many requests are waiting on this"
                                 + " node: retry later",

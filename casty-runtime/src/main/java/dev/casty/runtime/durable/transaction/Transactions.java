@@ -159,6 +159,12 @@ public final class Transactions {
         }
     }
 
+    void publishShed(GeneratedRef participant) {
+        holds.system
+                .eventBus()
+                .publishShed(participant.path(), participant.actorType().actorClass(), new Run());
+    }
+
     void count(Ending ending) {
         var counter = switch (ending) {
             case COMMITTED -> committed;

@@ -121,7 +121,7 @@ final class FailureRegistry {
                 log.add(actor.actorClass, effect);
                 if (now - each.attempts().sinceNanos() >= reportAge(each.reports())) {
                     actor.reported(each.subject().key());
-                    events.publishStuck(effect);
+                    events.publishStuck(effect, actor.actorClass);
                 }
             }
         }

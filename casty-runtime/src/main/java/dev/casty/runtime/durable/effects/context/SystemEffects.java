@@ -96,7 +96,7 @@ public final class SystemEffects {
         this.events = events;
         this.wakeControl = wakeControl;
         retentionClock = new RetentionClock(platform.clock());
-        shedder = new LoadShedder(platform.clock());
+        shedder = new LoadShedder(platform.clock(), events);
         registry = new FailureRegistry(platform, events);
         waitingSagas = new WaitingSagas(platform.clock());
         attemptsInFlight = new SuccessorCache<>(platform.clock());
