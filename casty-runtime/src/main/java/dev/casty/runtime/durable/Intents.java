@@ -54,6 +54,9 @@ public final class Intents implements TurnActions, DeferredEffect {
     @Nullable
     Throwable failure;
 
+    /** Whether the next rollback is logged if it discards a change, because the handler hasn't thrown a declared refusal. */
+    boolean logsRollback;
+
     /** Null unless the turn has pushed or popped a behavior. */
     @Nullable
     Runnable stackReset;
@@ -101,11 +104,18 @@ public final class Intents implements TurnActions, DeferredEffect {
     @Override
     public void refuseAtEnd(Throwable cause) {
         refusal = cause;
+        logRollback();
     }
 
     @Override
     public void failAtEnd(Throwable cause) {
         failure = cause;
+        logRollback();
+    }
+
+    /** Has the turn's next rollback logged if that discards a change. */
+    public void logRollback() {
+        logsRollback = true;
     }
 
     /** Deletes the state and stops the actor if the turn succeeds. */
@@ -169,6 +179,7 @@ public final class Intents implements TurnActions, DeferredEffect {
     /** Forgets what the turn has asked of the journal. */
     void discardWrites() {
         refusal = null;
+        logsRollback = false;
         erasure = null;
         deletes = false;
         recordsRefusal = false;

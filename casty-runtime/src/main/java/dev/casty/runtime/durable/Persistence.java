@@ -20,6 +20,7 @@ import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -363,12 +364,16 @@ public final class Persistence {
      * Sets the fields and the parts back to the last commit, and returns whether a field or the behavior stack had changed.
      *
      * @param replaceBehaviors gets the recreated behavior stack, if the current one can't be restored in place
+     * @param changedFields gets the label of each field that had changed
      * @throws StateException if the fields can't be restored
      */
-    boolean restoreFields(Consumer<List<Restored<?>>> replaceBehaviors) {
+    boolean restoreFields(Consumer<List<Restored<?>>> replaceBehaviors, Consumer<String> changedFields) {
         var current = Objects.requireNonNull(state.tracker(), "state");
-        boolean hadChanged =
-                current.rollBack(actor.instance(), actor.behaviors(), this::beforeRestore, replaceBehaviors);
+        IntConsumer onChanged = field -> {
+            changedFields.accept(current.labelOf(field));
+            beforeRestore(field);
+        };
+        boolean hadChanged = current.rollBack(actor.instance(), actor.behaviors(), onChanged, replaceBehaviors);
         state.rollBack();
         return hadChanged;
     }

@@ -17,6 +17,7 @@ import dev.casty.runtime.durable.Rollback.Cause;
 import dev.casty.runtime.durable.Rollback.Fact;
 import dev.casty.runtime.durable.TurnPhase.Event;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -433,7 +434,11 @@ public final class Turn {
         }
         boolean hadSwitched = collected().resetStack();
         var behaviors = host.behaviors();
-        boolean hadChanged = persistence.restoreFields(host::restoreBehaviors) || hadSwitched;
+        var changedFields = new LinkedHashSet<String>();
+        boolean hadChanged = persistence.restoreFields(host::restoreBehaviors, changedFields::add) || hadSwitched;
+        if (hadChanged && collected().logsRollback) {
+            logRollback(changedFields.isEmpty() ? Set.of("its behavior") : changedFields);
+        }
         var facts = facts();
         addIf(facts, Fact.CHANGED, hadChanged);
         addIf(facts, Fact.NEW_BEHAVIORS, wereRecreated(behaviors));
@@ -452,6 +457,15 @@ public final class Turn {
         if (rollback.instance() == Rollback.Instance.REPLACE && staleCause == null) {
             staleCause = reason;
         }
+    }
+
+    private void logRollback(Set<String> changed) {
+        var behaviors = host.behaviors();
+        var owner = behaviors.isEmpty()
+                ? actor().actorType().actorClass()
+                : behaviors.getLast().getClass();
+        var message = Objects.requireNonNull(actor().current(), "message");
+        host.events().rollbacks().discarded(actor().path(), owner, message, changed);
     }
 
     /** Undoes a transaction that has no entries. {@link TransactionTurns#end} must follow. */

@@ -30,6 +30,7 @@ public final class EventBus implements Events {
     private final Outages outages;
     private final LossLog losses;
     private final Hazards hazards;
+    private final RollbackLog rollbacks;
     private final ShedLog shed;
     private final SystemListeners listeners;
     private final Set<Class<?>> keptByChildren = ConcurrentHashMap.newKeySet();
@@ -48,6 +49,7 @@ public final class EventBus implements Events {
         log = new SystemEventLog(system, clock);
         losses = new LossLog(log, clock);
         hazards = new Hazards(log, clock);
+        rollbacks = new RollbackLog(log);
         shed = new ShedLog(scheduler, executor, text -> warn(ShedLog.class, text));
         outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
@@ -165,6 +167,10 @@ public final class EventBus implements Events {
 
     public Hazards hazards() {
         return hazards;
+    }
+
+    public RollbackLog rollbacks() {
+        return rollbacks;
     }
 
     public LossLog losses() {

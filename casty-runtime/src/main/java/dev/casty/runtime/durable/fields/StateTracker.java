@@ -215,6 +215,11 @@ public final class StateTracker<A> {
         return null;
     }
 
+    /** Names the field with this number. */
+    public String labelOf(int field) {
+        return state.fields.get(field).label();
+    }
+
     /** Names the part that has changed, if no field has. */
     public String changedPart() {
         var changes = state.parts == null ? null : state.parts.changes(state.encoder);

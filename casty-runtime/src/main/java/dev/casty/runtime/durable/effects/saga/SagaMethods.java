@@ -91,9 +91,15 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
         session.enter(scope);
         try {
             run(body);
+            if (refusal.get() != null) {
+                logRollback();
+            }
             return new Returned(session.leave(), refusal.get(), refusal.get() != null, false);
         } catch (Exception thrown) {
             var e = unwrapJoined(thrown);
+            if (e instanceof StepRefusedException && !type.isRefusal(e)) {
+                logRollback();
+            }
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)
                     || (session.transaction != null && session.transaction.wasRefusedWith(e));
@@ -105,6 +111,10 @@ record SagaMethods(SagaActor<?> saga, GeneratedContext<?> context, SagaSession s
             session.leave();
             refusals.divertTo(null);
         }
+    }
+
+    private void logRollback() {
+        session.activation.turn.intents().logRollback();
     }
 
     /**
