@@ -2,8 +2,8 @@ package dev.casty;
 
 /**
  * Thrown when a message is rejected or dropped because of a {@linkplain Mailbox.WhenFull full mailbox} or another
- * limit, such as that on an actor's request ids. With {@code -Acasty.defaults=3}, an overloaded durable actor also
- * sheds asks and {@code once} requests with it.
+ * limit, such as that on an actor's request ids. An overloaded durable actor also sheds asks and {@code once}
+ * requests with it, and publishes a {@link SystemEvent.RequestShed}.
  *
  * <p>This attempt was not handled, so it is safe to retry later. Keep the id of a {@code once} request, because an
  * earlier attempt may have succeeded.

@@ -14,8 +14,8 @@ package dev.casty;
 public interface ReplyTo<R> extends Recipient<R> {
     /**
      * Fails the ask with an {@link ActorFailedException} that has this cause, or with the cause itself if the asked
-     * actor declares it as a refusal. The actor itself does not fail. With {@code -Acasty.defaults=2} or later, a
-     * durable handler that fails its own message before it returns is rolled back.
+     * actor declares it as a refusal. The actor itself does not fail. A durable handler that fails its own message
+     * before it returns is rolled back.
      */
     void fail(Throwable cause);
 }

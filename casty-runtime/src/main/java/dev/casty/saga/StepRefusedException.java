@@ -2,8 +2,7 @@ package dev.casty.saga;
 
 /**
  * Fails a step without a retry. Thrown by the step itself, it rolls the attempt back, which must have had no external
- * effect. Thrown by an {@code @OnResult} or {@code @Await} method, it rolls nothing back. Without
- * {@code -Acasty.defaults=2} or later, a step that has sent nothing keeps its changes too.
+ * effect. Thrown by an {@code @OnResult} or {@code @Await} method, it rolls nothing back.
  *
  * @since 0.1.0
  */

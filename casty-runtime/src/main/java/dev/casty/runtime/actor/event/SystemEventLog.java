@@ -169,8 +169,7 @@ final class SystemEventLog {
                         system,
                         path,
                         e.waiting());
-            case SystemEvent.RequestShed e -> {} // ShedLog summarizes these
-            case SystemEvent.EffectStuck e -> {} // and StuckEffectLog these
+            case SystemEvent.RequestShed _, SystemEvent.EffectStuck _ -> {} // these have summaries of their own
         }
     }
 

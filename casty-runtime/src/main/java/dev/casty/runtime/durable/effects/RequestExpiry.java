@@ -56,14 +56,14 @@ final class RequestExpiry {
     /** Adds or replaces a request as part of the current change, and applies the limits. */
     void put(Request request) {
         boolean isId = request.prefix().equals(RequestTable.ID);
-        // With rows, only a pending id gets here, and it must not evict one that an earlier release has stored.
+        // With rows, only a pending id gets here, and it must not evict one that is stored in the state.
         int limit = isId && (ids.areRows() || keepsAllIds()) ? Integer.MAX_VALUE : limitOf(request.prefix());
         if (isId && table.get(request.key()) == null) {
             warnIfEarly(table.oldestIdExpiryIfFull(limit));
         }
         long maxBytes =
                 BYTES_PER_REPLY * Math.max(DEFAULT_COUNT, activation.type().retainedRequests());
-        // Larger replies are from a release without this limit, whose clients may rely on all of them.
+        // A stored state may already exceed the limit, and its clients may rely on all of those replies.
         boolean isLimited = table.replyBytes() <= maxBytes;
         table.put(request, limit);
         if (isLimited && table.replyBytes() > maxBytes) {
@@ -154,7 +154,7 @@ final class RequestExpiry {
                 : ofAnsweredCall(pending.expiresMillis(), pending.caller());
     }
 
-    /** An older caller, which has no name, never asks for a reply after the deadline. */
+    /** A stored call may lack the name of its caller, which then never asks for a reply after the deadline. */
     private static long ofAnsweredCall(long deadlineMillis, String caller) {
         return caller.isEmpty() || deadlineMillis == WakeTime.NEVER
                 ? deadlineMillis

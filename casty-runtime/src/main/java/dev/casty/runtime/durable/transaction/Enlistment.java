@@ -107,11 +107,7 @@ final class Enlistment {
                     failure);
         } else if (holds.isUnknownMessage(failure)) {
             return new Failed(
-                    Kind.PERMANENT,
-                    path
-                            + " is on a node that lacks its class, or whose earlier release of Casty has no"
-                            + " transactions: upgrade all nodes first",
-                    failure);
+                    Kind.PERMANENT, path + " is on a node that lacks its class: deploy it to all nodes first", failure);
         }
         boolean mayRecover = RetryingRequest.isTemporary(failure)
                 && !(failure instanceof AskCycleException)

@@ -9,7 +9,7 @@ import dev.casty.spi.MessageCodecs;
 
 /**
  * Asks an actor for a hold, and carries the first step. It is an ordinary ask, so it finds the actor's owner and waits in the
- * mailbox like any message, and a node of an earlier release rejects it as unknown. The ask's timeout limits the hold.
+ * mailbox like any message. The ask's timeout limits the hold.
  */
 public final class HoldRequest implements RuntimeRequest {
     /** The stable name of this message. No class can have it. */

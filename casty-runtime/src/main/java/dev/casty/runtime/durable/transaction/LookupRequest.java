@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks an actor to look a transaction's id up before any hold is taken, and is answered when that is done. It is only an optimization: a
- * participant that lacks a valid lookup makes one under its hold, as on a node of an earlier release, which rejects this message as unknown.
+ * participant that lacks a valid lookup makes one under its hold.
  */
 public final class LookupRequest implements RuntimeRequest {
     /** The codecs of this message and its reply. No class can have its name. */

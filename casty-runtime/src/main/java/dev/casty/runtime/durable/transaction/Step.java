@@ -5,7 +5,7 @@ sealed interface Step {
     /** Only takes the hold. */
     record Wait() implements Step {}
 
-    /** Like {@link Wait}, but doesn't start a participant that has no state. Earlier releases read it as a {@code Wait}. */
+    /** Like {@link Wait}, but doesn't start a participant that has no state.  */
     record WaitForQuery() implements Step {}
 
     /** Runs a handler. The content is the message, or an {@code ObservedMessage} with it. */
