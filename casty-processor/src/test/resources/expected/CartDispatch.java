@@ -44,6 +44,7 @@ final class CartDispatch extends ActorType<Cart, CartRef> {
             .within(Duration.ofSeconds(60));
 
     private CartDispatch() {
+        super(1);
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class Observers_OpenRef extends GeneratedUnion {
     private final CounterRef counter;
 
     private Observers_OpenRef(Observers_LoggerRef logger, CounterRef counter) {
+        super(1);
         this.logger = Objects.requireNonNull(logger, "logger");
         this.counter = Objects.requireNonNull(counter, "counter");
     }

@@ -57,6 +57,7 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
     private static final StateType<Shop> STATE = new State();
 
     private ShopDispatch() {
+        super(1);
     }
 
     @Override

@@ -39,8 +39,7 @@ public interface Provider {
 
     /**
      * Returns the provider for the parameters of one constructor. Override it if the lookup depends on annotations of
-     * the parameter. The result is cached, and the method must not block. It is not called for actors that were
-     * compiled with a release that didn't record their constructors. The default returns this provider.
+     * the parameter. The result is cached, and the method must not block. The default returns this provider.
      */
     default Provider forConstructor(ActorConstructor constructor) {
         return this;

@@ -64,9 +64,9 @@ class IndexProcessorTest {
 
         assertThat(listed(compile("out", sources)))
                 .containsExactly(
-                        entry("p.Cart", "p.CartDispatch"),
-                        entry("p.Shop$Till", "p.Shop_TillDispatch"),
-                        entry("the+%2Aold%2A+desk%2F", "p.Shop_DeskDispatch"));
+                        entry("p.Cart", "p.CartDispatch 1"),
+                        entry("p.Shop$Till", "p.Shop_TillDispatch 1"),
+                        entry("the+%2Aold%2A+desk%2F", "p.Shop_DeskDispatch 1"));
     }
 
     @Test
@@ -90,7 +90,7 @@ class IndexProcessorTest {
                     }
                     """);
 
-        assertThat(listed(compile("out", sources))).containsExactly(entry("p.Cart", "p.CartDispatch"));
+        assertThat(listed(compile("out", sources))).containsExactly(entry("p.Cart", "p.CartDispatch 1"));
     }
 
     private Compiled module(String directives) {

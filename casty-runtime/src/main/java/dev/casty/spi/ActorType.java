@@ -29,14 +29,15 @@ public abstract class ActorType<A, R extends ActorRef> {
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */
     private @Nullable ActorPlan plan;
 
-    /** Initialized lazily, with a benign race. */
-    private @Nullable Boolean hasStartHook;
+    /** Constructor for generated subclasses, which pass their {@linkplain GeneratedCode version}. */
+    protected ActorType(int version) {
+        GeneratedCode.requireCurrent(getClass(), version);
+    }
 
-    /** Initialized lazily, with a benign race. */
-    private @Nullable Boolean hasStopHook;
-
-    /** Constructor for generated subclasses. */
-    protected ActorType() {}
+    /** Rejects a generated subclass that has no version. */
+    protected ActorType() {
+        this(GeneratedCode.UNVERSIONED);
+    }
 
     /** Returns the plan for actors whose spec overrides no settings. */
     public final ActorPlan plan() {
@@ -99,11 +100,10 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     /**
      * Returns whether an instance of a durable actor may hold state that is derived from its persisted fields, so that
-     * restoring those fields is not enough for a rollback. Older annotation processors have examined only the classes
-     * that could refuse, so the result for any other is true unless it is overridden.
+     * restoring those fields is not enough for a rollback.
      */
     public boolean mayHoldDerivedState() {
-        return defaults() < 2 && codecs().refusals().isEmpty() && !SagaActor.class.isAssignableFrom(actorClass());
+        return false;
     }
 
     /** Returns the name that identifies the class in journals and between nodes; see {@code @StableName}. */
@@ -134,10 +134,7 @@ public abstract class ActorType<A, R extends ActorRef> {
         return StateType.UNKNOWN;
     }
 
-    /**
-     * Returns the keys of the constructors that {@link #factory} supports. The list is empty if the class was compiled
-     * by an older annotation processor that doesn't record them.
-     */
+    /** Returns the keys of the constructors that {@link #factory} supports: those with serializable arguments. */
     public List<String> constructors() {
         return List.of();
     }
@@ -147,10 +144,7 @@ public abstract class ActorType<A, R extends ActorRef> {
         return List.of();
     }
 
-    /**
-     * Returns the constructors that have {@code @Provided} parameters. The list is empty if the class was compiled by
-     * an older annotation processor that doesn't record them.
-     */
+    /** Returns the constructors that have {@code @Provided} parameters. */
     public List<ActorConstructor> injectedConstructors() {
         return List.of();
     }
@@ -212,7 +206,7 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     /** Returns whether the application has set {@link #retainedRequests}, which then applies to every storage. */
     public boolean hasRequestCount() {
-        return retainedRequests() != DEFAULT_RETAINED_REQUESTS;
+        return false;
     }
 
     /**
@@ -227,10 +221,7 @@ public abstract class ActorType<A, R extends ActorRef> {
         return false;
     }
 
-    /**
-     * Returns the stable names of a saga's steps, in their order. The list is empty if the class was compiled by an
-     * older annotation processor that doesn't record them.
-     */
+    /** Returns the stable names of a saga's steps, in their order. The list is empty for any other class. */
     public List<String> sagaSteps() {
         return List.of();
     }
@@ -276,45 +267,17 @@ public abstract class ActorType<A, R extends ActorRef> {
     /** Calls the {@code @OnStart} hook. */
     public void start(A actor, GeneratedContext<?> context) throws Throwable {}
 
-    /** Returns whether the class has a start hook. */
-    public final boolean hasStartHook() {
-        var known = hasStartHook;
-        if (known == null) {
-            known = needsInstance(true);
-            hasStartHook = known;
-        }
-        return known;
+    /** Returns whether the class has an {@code @OnStart} hook. */
+    public boolean hasStartHook() {
+        return false;
     }
 
     /** Calls the {@code @OnStop} hook. */
     public void stop(A actor, GeneratedContext<?> context) throws Throwable {}
 
-    /** Returns whether the class has a stop hook. */
-    public final boolean hasStopHook() {
-        var known = hasStopHook;
-        if (known == null) {
-            known = needsInstance(false);
-            hasStopHook = known;
-        }
-        return known;
-    }
-
-    /**
-     * Generated code of every release overrides {@link #start} and {@link #stop} only to call an instance method. Without an instance,
-     * that call fails before any code of the application runs.
-     */
-    @SuppressWarnings("NullAway")
-    private boolean needsInstance(boolean isStart) {
-        try {
-            if (isStart) {
-                start(null, null);
-            } else {
-                stop(null, null);
-            }
-            return false;
-        } catch (Throwable e) {
-            return true;
-        }
+    /** Returns whether the class has an {@code @OnStop} hook. */
+    public boolean hasStopHook() {
+        return false;
     }
 
     /**

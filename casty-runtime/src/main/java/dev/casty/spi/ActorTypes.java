@@ -1,14 +1,9 @@
 package dev.casty.spi;
 
-import java.util.List;
-
 /**
- * A generated {@link java.util.ServiceLoader} provider through which the runtime finds the actor types of a package, so
- * that it can spawn an actor from its stable name. Named modules use a {@link ModuleAccess}.
+ * The {@link java.util.ServiceLoader} service under which a named module provides its generated {@link ModuleAccess}
+ * classes, so that the runtime can spawn its actors from their stable names.
  *
  * @since 0.1.0
  */
-public interface ActorTypes {
-    /** Returns the actor types that this provider lists directly. */
-    List<ActorType<?, ?>> all();
-}
+public interface ActorTypes {}

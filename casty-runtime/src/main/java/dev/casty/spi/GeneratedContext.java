@@ -6,7 +6,6 @@ import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
-import dev.casty.MessageHasNoCodecException;
 import dev.casty.Recipient;
 import dev.casty.stream.EventPosition;
 import java.time.Duration;
@@ -237,15 +236,6 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     /** Implements {@code remindEvery}. */
     protected final void remindAgain(String name, Instant first, Duration interval, Object message) {
         cell.remind(name, first, requirePositive(interval), message);
-    }
-
-    /** Creates the exception for a reminder whose message is not serializable and therefore can't be stored. */
-    protected static MessageHasNoCodecException noCodecOf(Object message) {
-        var what = message instanceof Operation<?> operation
-                ? "a call of " + operation.name(true)
-                : "a " + message.getClass().getName();
-        return new MessageHasNoCodecException(
-                what + " is not serializable, so it can't be a reminder's message; use a record of serializable types");
     }
 
     private static Duration requirePositive(Duration interval) {

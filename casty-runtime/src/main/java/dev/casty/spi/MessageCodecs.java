@@ -62,9 +62,7 @@ public final class MessageCodecs {
      */
     public static int numberOfStored(ActorType<?, ?> type, String storedName) {
         int number = type.codecs().numberOf(storedName);
-        return number >= 0
-                ? number
-                : numberOfAlias(type.standsFor(), type.standsFor().protocol(), storedName);
+        return number >= 0 ? number : type.standsFor().codecs().numberOfAlias(storedName);
     }
 
     /** Like {@link #numberOfStored}, for the events that an actor emits. */
@@ -73,30 +71,13 @@ public final class MessageCodecs {
         if (events == null) {
             return -1;
         }
-        int number = events.protocol().codecs().numberOf(storedName);
-        return number >= 0 ? number : numberOfAlias(type.standsFor(), events.protocol(), storedName);
+        var codecs = events.protocol().codecs();
+        int number = codecs.numberOf(storedName);
+        return number >= 0 ? number : codecs.numberOfAlias(storedName);
     }
 
-    private static int numberOfAlias(ActorType<?, ?> type, Protocol protocol, String storedName) {
-        var number = protocol.codecs().aliases.get(storedName);
-        return number != null ? number : numberOfNested(type, protocol.messages(), storedName);
-    }
-
-    /** Derives the aliases of an actor's own nested classes, for code that an older annotation processor generated. */
-    private static int numberOfNested(ActorType<?, ?> type, MessageSet messages, String storedName) {
-        var className = type.actorClass().getName();
-        if (className.equals(type.stableName())) {
-            return -1;
-        }
-        for (int number = 0; number < messages.size(); number++) {
-            var binaryName = messages.classOf(number).getName();
-            if (binaryName.startsWith(className + "$")
-                    && (storedName.equals(binaryName)
-                            || storedName.equals(type.stableName() + binaryName.substring(className.length())))) {
-                return number;
-            }
-        }
-        return -1;
+    private int numberOfAlias(String storedName) {
+        return aliases.getOrDefault(storedName, -1);
     }
 
     /**
@@ -199,7 +180,7 @@ public final class MessageCodecs {
             return this;
         }
 
-        /** Adds a message without type signatures, for classes that were compiled by an older annotation processor. */
+        /** Adds a message whose codecs are handwritten, and therefore have no type signatures. */
         public Builder message(String stableName, Codec<?> message, Codec<?> reply) {
             return message(stableName, message, StateType.UNKNOWN, reply, StateType.UNKNOWN);
         }

@@ -1,7 +1,6 @@
 package dev.casty.spi;
 
 import java.lang.invoke.MethodHandles;
-import java.util.List;
 
 /**
  * Gives the runtime access to the actors in a named module that doesn't open their packages. A subclass is generated in
@@ -20,12 +19,6 @@ public abstract class ModuleAccess implements ActorTypes {
      */
     protected ModuleAccess(MethodHandles.Lookup own) {
         this.own = own;
-    }
-
-    /** Returns an empty list, because each actor is listed in its own file under {@code META-INF/casty/actors}. */
-    @Override
-    public final List<ActorType<?, ?>> all() {
-        return List.of();
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.casty.stream.Logged;
 import java.sql.Connection;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the class that is generated for a {@code @Projection}. It passes events to the projection's
@@ -17,11 +16,20 @@ public abstract class Projector {
     private final int partitions;
     private final List<String> emitters;
 
-    /** Constructor for generated subclasses, which pass the stable names of the emitters. */
-    protected Projector(String name, int partitions, String... emitters) {
+    /**
+     * Constructor for generated subclasses, which pass their {@linkplain GeneratedCode version} and the stable names of
+     * the emitters.
+     */
+    protected Projector(int version, String name, int partitions, String... emitters) {
+        GeneratedCode.requireCurrent(getClass(), version);
         this.name = name;
         this.partitions = partitions;
         this.emitters = List.of(emitters);
+    }
+
+    /** Rejects a generated subclass that has no version. */
+    protected Projector(String name, int partitions, String... emitters) {
+        this(GeneratedCode.UNVERSIONED, name, partitions, emitters);
     }
 
     /** Returns the name under which the position is stored. */
@@ -39,13 +47,8 @@ public abstract class Projector {
         return emitters;
     }
 
-    /**
-     * Returns the stable names of the event classes that have a handler, or null if an earlier release generated this
-     * class.
-     */
-    public @Nullable List<String> handledEvents() {
-        return null;
-    }
+    /** Returns the stable names of the event classes that have a handler. */
+    public abstract List<String> handledEvents();
 
     /** Returns the declared partition key, or an empty string. */
     public String partitionBy() {

@@ -69,8 +69,8 @@ public abstract class StateType<A> {
 
     /**
      * Returns the field's type signature, a compact description of its serialized type. It keeps another version of the
-     * class from misreading the value as a different type with a similar encoding. The default, for classes that were
-     * compiled by an older annotation processor, denotes an unknown type.
+     * class from misreading the value as a different type with a similar encoding. The default denotes an unknown
+     * type, which suits the handwritten encodings of Casty's own actors.
      */
     public String signature(int field) {
         return UNKNOWN;

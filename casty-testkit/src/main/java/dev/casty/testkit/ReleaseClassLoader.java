@@ -1,6 +1,5 @@
 package dev.casty.testkit;
 
-import dev.casty.spi.ActorTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Prefers the classes of a {@link Release} to those on the test's class path, and hides the test's actors. */
 final class ReleaseClassLoader extends URLClassLoader {
     private static final String LISTINGS = "META-INF/casty/";
-    private static final String OLD_LISTING = "META-INF/services/" + ActorTypes.class.getName();
 
     private final List<Class<?>> shared;
     private final Set<Class<?>> reloaded = ConcurrentHashMap.newKeySet();
@@ -54,7 +52,7 @@ final class ReleaseClassLoader extends URLClassLoader {
 
     private static boolean listsActors(Path jar) throws IOException {
         if (Files.isDirectory(jar)) {
-            return Files.exists(jar.resolve(LISTINGS)) || Files.exists(jar.resolve(OLD_LISTING));
+            return Files.exists(jar.resolve(LISTINGS));
         }
         try (var zip = new ZipFile(jar.toFile())) {
             return zip.getEntry("BOOT-INF/") == null
@@ -63,7 +61,7 @@ final class ReleaseClassLoader extends URLClassLoader {
     }
 
     private static boolean isListing(String name) {
-        return name.startsWith(LISTINGS) || name.equals(OLD_LISTING);
+        return name.startsWith(LISTINGS);
     }
 
     /** Loads a class of the test, and its nested classes, a second time, so that it links against this release. */

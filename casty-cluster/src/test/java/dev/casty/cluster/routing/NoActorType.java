@@ -3,6 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.ActorRef;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
@@ -10,6 +11,10 @@ import dev.casty.spi.Target;
 
 /** An actor type for lookups that never find an actor. */
 final class NoActorType extends ActorType<NoActorType, ActorRef> {
+    NoActorType() {
+        super(GeneratedCode.VERSION);
+    }
+
     @Override
     public String name() {
         return "NoActor";

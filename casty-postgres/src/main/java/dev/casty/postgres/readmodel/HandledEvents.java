@@ -1,6 +1,5 @@
 package dev.casty.postgres.readmodel;
 
-import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.Projector;
 
 /**
@@ -58,6 +57,6 @@ final class HandledEvents {
     }
 
     static String[] of(Projector projection) {
-        return ProjectionChecks.handledEvents(projection).toArray(String[]::new);
+        return projection.handledEvents().toArray(String[]::new);
     }
 }

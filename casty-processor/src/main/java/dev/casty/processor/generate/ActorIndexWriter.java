@@ -1,6 +1,7 @@
 package dev.casty.processor.generate;
 
 import dev.casty.processor.generate.output.GeneratedFile.Resource;
+import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.EventModel;
 import java.net.URLEncoder;
@@ -17,7 +18,7 @@ final class ActorIndexWriter {
 
     // META-INF/casty/actors/demo.Cart
     //
-    // demo.CartDispatch
+    // demo.CartDispatch 1
     /** An older version of a class gets no files, because the current version has the same stable name. */
     static List<Resource> write(ActorModel actor) {
         if (actor.mayShareNames()) {
@@ -42,7 +43,8 @@ final class ActorIndexWriter {
     }
 
     private static Resource listing(ActorModel actor, String folder, String table) {
-        return new Resource(actor.declaration(), "casty/" + folder + "/" + fileName(actor.stableName()), table + "\n");
+        var text = table + " " + RuntimeTypes.CODE_VERSION + "\n";
+        return new Resource(actor.declaration(), "casty/" + folder + "/" + fileName(actor.stableName()), text);
     }
 
     // META-INF/native-image/dev.casty/demo.CartDispatch/reflect-config.json

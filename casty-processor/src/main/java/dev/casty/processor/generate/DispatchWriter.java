@@ -139,10 +139,14 @@ final class DispatchWriter {
         return reply.equals(TypeName.VOID) ? reply : TypeNames.erased(reply.box());
     }
 
-    // private CartDispatch() {}
+    // private CartDispatch() {
+    //     super(1);
+    // }
     private static void addConstructor(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(
-                MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build());
+        dispatch.addMethod(MethodSpec.constructorBuilder()
+                .addModifiers(Modifier.PRIVATE)
+                .addStatement("super($L)", RuntimeTypes.CODE_VERSION)
+                .build());
     }
 
     // @Override
@@ -189,12 +193,8 @@ final class DispatchWriter {
     //     return true;
     // }
     private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
-        boolean isAssumed = actor.defaults().version() < 2
-                && actor.refusals().isEmpty()
-                && actor.steps().isEmpty();
-        boolean mayHold = actor.mayHoldDerivedState();
-        if (actor.durability() instanceof Durable && (mayHold || isAssumed)) {
-            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, "$L", mayHold));
+        if (actor.durability() instanceof Durable && actor.mayHoldDerivedState()) {
+            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, "true"));
         }
     }
 

@@ -17,8 +17,8 @@ final class HookWriter {
     static void addHooks(ActorModel actor, TypeSpec.Builder dispatch) {
         for (var each : actor.hooks()) {
             var method = switch (each.kind()) {
-                case ON_START -> hookMethod("start", actor);
-                case ON_STOP -> hookMethod("stop", actor);
+                case ON_START -> beginAnnounced("start", "hasStartHook", actor, dispatch);
+                case ON_STOP -> beginAnnounced("stop", "hasStopHook", actor, dispatch);
                 case PRE_RESTART ->
                     hookMethod("preRestart", actor)
                             .addParameter(RuntimeTypes.THROWABLE, "cause")
@@ -31,18 +31,22 @@ final class HookWriter {
     }
 
     // @Override
-    // public boolean decidesChildFailures() {
+    // public boolean hasStartHook() {
     //     return true;
     // }
-    //
+    private static MethodSpec.Builder beginAnnounced(
+            String name, String flag, ActorModel actor, TypeSpec.Builder dispatch) {
+        dispatch.addMethod(getter(flag, TypeName.BOOLEAN, "true"));
+        return hookMethod(name, actor);
+    }
+
     // @Override
     // public Directive childFailed(Cart actor, ActorRef child, Throwable cause, GeneratedContext<?> context)
     //         throws Throwable {
     //     return actor.decide(child, cause);
     // }
     private static MethodSpec.Builder beginChildFailed(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(getter("decidesChildFailures", TypeName.BOOLEAN, "true"));
-        return hookMethod("childFailed", actor)
+        return beginAnnounced("childFailed", "decidesChildFailures", actor, dispatch)
                 .returns(RuntimeTypes.DIRECTIVE)
                 .addParameter(RuntimeTypes.ACTOR_REF, "child")
                 .addParameter(RuntimeTypes.THROWABLE, "cause");

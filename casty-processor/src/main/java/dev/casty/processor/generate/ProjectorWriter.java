@@ -31,7 +31,7 @@ public final class ProjectorWriter {
     private ProjectorWriter() {}
 
     // final class RevenueProjector extends Projector {
-    //     RevenueProjector(Revenue projection) { super("revenue", 1, "shop.Account"); this.projection = projection; }
+    //     RevenueProjector(Revenue projection) { super(1, "revenue", 1, "shop.Account"); this.projection = projection; }
     // }
     public static GeneratedFile write(ProjectionModel projection) {
         var owner = projection.declaration().name();
@@ -45,7 +45,8 @@ public final class ProjectorWriter {
                         .addModifiers(Modifier.PUBLIC)
                         .addParameter(owner, "projection")
                         .addStatement(
-                                "super($S, $L$L)",
+                                "super($L, $S, $L$L)",
+                                RuntimeTypes.CODE_VERSION,
                                 projection.name(),
                                 projection.partitions(),
                                 CodeLists.moreStrings(projection.emitters(), ProjectionModel.Emitter::stableName))

@@ -91,11 +91,14 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
     // private final LoggerRef logger;
     //
     // private ObserverRef(LoggerRef logger, MetricsRef metrics) {
+    //     super(1);
     //     this.logger = Objects.requireNonNull(logger, "logger");
     //     this.metrics = Objects.requireNonNull(metrics, "metrics");
     // }
     private void addConstructor(TypeSpec.Builder type) {
-        var constructor = MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE);
+        var constructor = MethodSpec.constructorBuilder()
+                .addModifiers(Modifier.PRIVATE)
+                .addStatement("super($L)", RuntimeTypes.CODE_VERSION);
         for (var each : fields) {
             type.addField(each.type(), each.name(), Modifier.PRIVATE, Modifier.FINAL);
             constructor

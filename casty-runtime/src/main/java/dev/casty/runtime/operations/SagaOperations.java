@@ -164,15 +164,8 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
     }
 
     CompletableFuture<SagaStatus> resolve(String path, Resolve decision) {
-        var saga = refOf(path);
-        var type = Objects.requireNonNull(keyOf(actors, path)).type();
-        if (type.messages().indexOf(Resolve.class) < 0) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException(path + " can't be resolved, because " + type.name()
-                            + " was compiled with an earlier release of Casty. Recompile and deploy it. Until"
-                            + " then, resending its dead letter retries the step"));
-        }
-        return saga.askUntypedAsync(decision, null)
+        return refOf(path)
+                .askUntypedAsync(decision, null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(path, failure)))
                 .thenApply(SagaStatus.class::cast);
     }
@@ -181,12 +174,7 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
     private static Throwable explain(String path, Throwable failure) {
         var cause = Completions.unwrap(failure);
         if (cause instanceof AskException ask && !ask.mayHaveBeenProcessed()) {
-            return new IllegalStateException(
-                    path
-                            + " did not receive the decision. If its node or its class is from an earlier release of"
-                            + " Casty, finish the rollout first. The cause: "
-                            + ask.getMessage(),
-                    ask);
+            return new IllegalStateException(path + " did not receive the decision: " + ask.getMessage(), ask);
         }
         var refusal = cause instanceof ActorFailedException ? cause.getCause() : null;
         return refusal instanceof IllegalStateException || refusal instanceof NoSuchElementException

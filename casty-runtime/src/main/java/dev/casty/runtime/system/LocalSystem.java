@@ -111,6 +111,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, PoolSystem,
     /** Starts a system on real threads and real time, with this many workers. */
     public static ActorSystem start(SystemConfig config, int workers) {
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
+        TypeIndex.requireCurrentCode();
         DependencyCheck.check(config.name(), config.provisions());
         if (config.journal() != null) {
             CastyVersion.log();

@@ -6,6 +6,7 @@ import dev.casty.Cancellable;
 import dev.casty.Directive;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
@@ -111,6 +112,7 @@ class Script {
         private final boolean parent;
 
         private Type(boolean parent) {
+            super(GeneratedCode.VERSION);
             this.parent = parent;
         }
 
@@ -142,6 +144,16 @@ class Script {
         @Override
         public GeneratedContext<Ref> context(ActorCell cell) {
             return new Context(cell, ref(cell.target()));
+        }
+
+        @Override
+        public boolean hasStartHook() {
+            return true;
+        }
+
+        @Override
+        public boolean hasStopHook() {
+            return true;
         }
 
         @Override

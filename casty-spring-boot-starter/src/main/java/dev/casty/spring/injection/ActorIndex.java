@@ -1,5 +1,6 @@
 package dev.casty.spring.injection;
 
+import dev.casty.spi.ActorListing;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ModuleAccess;
 import java.io.IOException;
@@ -47,8 +48,8 @@ public final class ActorIndex {
             var listings = new PathMatchingResourcePatternResolver(loader)
                     .getResources("classpath*:META-INF/casty/" + folder + "/*");
             for (var listing : listings) {
-                var generated =
-                        listing.getContentAsString(StandardCharsets.UTF_8).strip();
+                var generated = ActorListing.parse(listing.getContentAsString(StandardCharsets.UTF_8))
+                        .generated();
                 try {
                     types.add(access.typeOf(ClassUtils.forName(generated, loader)));
                 } catch (ReflectiveOperationException | LinkageError e) {

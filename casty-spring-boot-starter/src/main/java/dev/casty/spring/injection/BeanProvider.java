@@ -14,8 +14,7 @@ import org.springframework.core.ResolvableType;
 
 /**
  * Supplies beans to actors. A constructor is normally served by a {@link ConstructorInjector}. The lookup by type and
- * name in this class is the fallback for actors that were compiled with an earlier release, whose constructors are
- * unknown.
+ * name in this class serves the constructors that Spring can't see.
  */
 public final class BeanProvider implements Provider {
     private static final Logger LOG = LoggerFactory.getLogger(BeanProvider.class);

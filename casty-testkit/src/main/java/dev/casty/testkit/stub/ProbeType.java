@@ -2,6 +2,7 @@ package dev.casty.testkit.stub;
 
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
@@ -13,6 +14,7 @@ public final class ProbeType extends ActorType<StubActor<?>, ProbeType.Ref> {
     private final MessageSet messages;
 
     public ProbeType(Class<?> type) {
+        super(GeneratedCode.VERSION);
         messages = MessageSet.builder().message(type, void.class).build();
     }
 

@@ -3,6 +3,7 @@ package dev.casty.testkit.stub;
 import dev.casty.ActorRef;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageCodecs;
@@ -23,6 +24,7 @@ final class StubActorType<R extends ActorRef> extends ActorType<StubActor<R>, R>
     private final Handlers<StubActor<R>> handlers;
 
     StubActorType(ActorType<?, R> original) {
+        super(GeneratedCode.VERSION);
         this.original = original;
         handlers = new StubHandlers();
     }

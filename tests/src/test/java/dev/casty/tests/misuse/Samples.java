@@ -20,6 +20,7 @@ import dev.casty.spi.ActorConstructor;
 import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Arguments;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.GeneratedUnion;
 import dev.casty.telemetry.SystemListener;
@@ -99,7 +100,7 @@ final class Samples {
     }
 
     private static GeneratedUnion unionOf(ActorRef member) {
-        return new GeneratedUnion() {
+        return new GeneratedUnion(GeneratedCode.VERSION) {
             @Override
             public List<ActorRef> members() {
                 return List.of(member);

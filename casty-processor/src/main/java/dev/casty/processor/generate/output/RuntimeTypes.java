@@ -7,6 +7,9 @@ import com.palantir.javapoet.WildcardTypeName;
 
 /** The names of the Casty and JDK classes that generated code refers to. */
 public final class RuntimeTypes {
+    /** The version of the code that this processor generates, which the runtime compares with {@code GeneratedCode.VERSION}. */
+    public static final int CODE_VERSION = 1;
+
     public static final ClassName ACTOR_REF = api("ActorRef");
     public static final ClassName ACTOR_SPEC = api("ActorSpec");
     public static final ClassName BEHAVIOR = api("Behavior");

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * writer.send(new Write(full));
  * }</pre>
  *
- * <p>Class files are read instead of source text because they exist for Kotlin, for a superclass from another module and
- * for a class that an earlier release has compiled, and because every build produces equivalent ones. The methods of
- * this class throw a {@link RuntimeException} if the code can't be analyzed. Not thread-safe.
+ * <p>Class files are read instead of source text because they exist for Kotlin and for a superclass from another module,
+ * and because every build produces equivalent ones. The methods of this class
+ * throw a {@link RuntimeException} if the code can't be analyzed. Not thread-safe.
  */
 public final class EscapeAnalysis {
     private final ActorCode code;

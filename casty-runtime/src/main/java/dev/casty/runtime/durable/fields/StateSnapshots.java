@@ -61,7 +61,7 @@ record StateSnapshots<A>(TrackedState<A> state) {
         return StoredSnapshot.encode(type.name(), version, stored, behaviors, parts, state.encoder);
     }
 
-    /** Whether the class was compiled by a version of Casty that generates signatures. */
+    /** Whether any type is known, which is not so for the handwritten encodings of Casty's own actors. */
     private boolean hasSignatures() {
         return IntStream.range(0, state.type.size())
                         .anyMatch(field -> !state.signature(field).equals(Signatures.UNKNOWN))

@@ -11,6 +11,7 @@ import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Arguments;
 import dev.casty.spi.Detection;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
@@ -46,7 +47,9 @@ public final class ScheduleActorType extends ActorType<ScheduleActor, ScheduleAc
     private final Handlers<ScheduleActor> handlers = new Dispatch();
     private final StateType<ScheduleActor> state = new State();
 
-    private ScheduleActorType() {}
+    private ScheduleActorType() {
+        super(GeneratedCode.VERSION);
+    }
 
     Ref of(ActorSystem system, String name) {
         return key.ref(system, key.name().text("name", name).build());

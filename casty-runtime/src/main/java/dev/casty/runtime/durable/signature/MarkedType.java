@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * A parsed signature with its marks.
  *
- * @param hasMarks whether the marks were recorded, which they are not for classes that an older processor has compiled
+ * @param hasMarks whether the signature records marks, which a stored one need not
  * @param marks the marks of the whole value; those of components are in the {@link TypeShape.Composite}s
  */
 public record MarkedType(TypeShape shape, boolean hasMarks, Set<Mark> marks) {

@@ -1,7 +1,9 @@
 package dev.casty.runtime.durable.spec;
 
+import dev.casty.spi.ActorListing;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.ModuleAccess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads actor types from the class path listings that the annotation processor generates. Each actor has a resource
- * file, named after its stable name, that contains the name of the generated class. A name received from the network
+ * file, named after its stable name, that contains an {@link ActorListing}. A name received from the network
  * can only select such a file; it is never used to load a class directly.
  */
 final class ActorListings {
@@ -90,28 +92,68 @@ final class ActorListings {
     }
 
     private List<ActorType<?, ?>> loadFolder(String folder) {
+        return loadAll(listedIn(folder));
+    }
+
+    private List<ActorListing> listedIn(String folder) {
         return urls(loaders, folder)
                 .flatMap(each -> listed(each, folder))
                 .distinct()
-                .flatMap(this::load)
                 .toList();
+    }
+
+    private List<ActorType<?, ?>> loadAll(List<ActorListing> listings) {
+        requireCurrent(listings);
+        return listings.stream().map(ActorListing::generated).distinct().flatMap(this::load).toList();
+    }
+
+    /** Throws an {@link IllegalStateException} if another version of Casty has generated the class of an actor. */
+    void requireCurrent() {
+        requireCurrent(listedIn(FOLDER));
+    }
+
+    private void requireCurrent(List<ActorListing> listings) {
+        var outdated = listings.stream()
+                .filter(each -> !each.isCurrent())
+                .map(ActorListing::generated)
+                .filter(this::failsToLink)
+                .sorted()
+                .toList();
+        if (!outdated.isEmpty()) {
+            throw new IllegalStateException(GeneratedCode.describeMismatch(outdated));
+        }
+    }
+
+    /** A listing alone proves nothing, because an incremental build leaves that of a deleted or renamed actor behind. */
+    private boolean failsToLink(String generated) {
+        return loaders.stream().anyMatch(each -> {
+            try {
+                Class.forName(generated, true, each);
+                return false;
+            } catch (ClassNotFoundException deleted) {
+                return false;
+            } catch (LinkageError rejected) {
+                return true;
+            }
+        });
     }
 
     /** Returns the types with this stable name. There are several if more than one jar has the name. */
     List<ActorType<?, ?>> named(String stableName) {
-        return generated(stableName).flatMap(this::load).toList();
+        return loadAll(listingsOf(stableName));
     }
 
-    private Stream<String> generated(String stableName) {
+    private List<ActorListing> listingsOf(String stableName) {
         return urls(loaders, FOLDER + fileName(stableName))
                 .flatMap(each -> {
                     try (var in = each.openStream()) {
-                        return Stream.of(text(in));
+                        return Stream.of(read(in));
                     } catch (IOException unreadable) {
                         return Stream.of();
                     }
                 })
-                .distinct();
+                .distinct()
+                .toList();
     }
 
     /** Must match the processor's {@code ActorIndexWriter}. */
@@ -131,7 +173,7 @@ final class ActorListings {
         });
     }
 
-    private static Stream<String> listed(URL folder, String name) {
+    private static Stream<ActorListing> listed(URL folder, String name) {
         try {
             var connection = folder.openConnection();
             if (connection instanceof JarURLConnection jar) {
@@ -168,30 +210,30 @@ final class ActorListings {
         }
     }
 
-    private static Stream<String> listed(JarFile jar, String folder) throws IOException {
-        var found = new LinkedHashSet<String>();
+    private static Stream<ActorListing> listed(JarFile jar, String folder) throws IOException {
+        var found = new LinkedHashSet<ActorListing>();
         for (JarEntry each : jar.stream().toList()) {
             if (each.getName().startsWith(folder) && !each.isDirectory()) {
                 try (var in = jar.getInputStream(each)) {
-                    found.add(text(in));
+                    found.add(read(in));
                 }
             }
         }
         return found.stream();
     }
 
-    private static Stream<String> listed(Path folder) throws IOException {
-        var found = new LinkedHashSet<String>();
+    private static Stream<ActorListing> listed(Path folder) throws IOException {
+        var found = new LinkedHashSet<ActorListing>();
         try (var files = Files.newDirectoryStream(folder, Files::isRegularFile)) {
             for (var each : files) {
-                found.add(Files.readString(each).strip());
+                found.add(ActorListing.parse(Files.readString(each)));
             }
         }
         return found.stream();
     }
 
-    private static String text(InputStream in) throws IOException {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+    private static ActorListing read(InputStream in) throws IOException {
+        return ActorListing.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     }
 
     private Stream<ActorType<?, ?>> load(String generated) {
@@ -224,7 +266,8 @@ final class ActorListings {
 
     /** Explains why no actor type with this name can be loaded, and how to fix that. */
     String explainMissing(String stableName) {
-        for (var each : generated(stableName).toList()) {
+        for (var listing : listingsOf(stableName)) {
+            var each = listing.generated();
             return "the actor class " + stableName + " is on the class path, but "
                     + classes(each)
                             .findFirst()

@@ -36,7 +36,7 @@ public record EncodedArguments(byte[] bytes) {
         var signature = signature();
         var available = type.constructors();
         if (available.isEmpty() || available.contains(signature)) {
-            return bytes; // a class from an older processor lists no constructors, and reports a mismatch itself
+            return bytes; // a class without serializable constructors explains that itself
         }
         var sent = ConstructorSignature.parse(signature);
         return ConstructorSignature.bestMatch(available, sent)

@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A registry of all actor types in the application, by the stable names that identify them in serialized form. Types
- * are found through their {@linkplain ActorListings listings}, or through the per-package service providers that older
- * versions of Casty generated.
+ * are found through their {@linkplain ActorListings listings}.
  */
 public final class TypeIndex {
     private final Map<String, ActorType<?, ?>> byName = new ConcurrentHashMap<>();
@@ -43,13 +42,24 @@ public final class TypeIndex {
     private record Exceptions(int actors, ExceptionTypes types) {}
 
     private TypeIndex(Set<ClassLoader> loaders) {
-        var provided = provided(loaders);
-        listings = new ActorListings(loaders, provided);
+        listings = new ActorListings(loaders, provided(loaders));
         listings.all().forEach(this::add);
-        provided.forEach(this::addAll);
     }
 
-    /** Builds the index from the class path. This is slow, because it loads classes. */
+    /**
+     * Checks the listings of all actors, without loading the classes that are current.
+     *
+     * @throws IllegalStateException if another version of Casty has generated some of them
+     */
+    public static void requireCurrentCode() {
+        new ActorListings(loaders(), List.of()).requireCurrent();
+    }
+
+    /**
+     * Builds the index from the class path. This is slow, because it loads classes.
+     *
+     * @throws IllegalStateException like {@link #requireCurrentCode}
+     */
     public static TypeIndex load() {
         return new TypeIndex(loaders());
     }
@@ -130,19 +140,6 @@ public final class TypeIndex {
                                         + "application from scratch",
                                 missing.getMessage());
             }
-        }
-    }
-
-    private void addAll(ActorTypes types) {
-        try {
-            types.all().forEach(this::add);
-        } catch (LinkageError missing) {
-            LoggerFactory.getLogger(TypeIndex.class)
-                    .warn(
-                            "Skipping the list of actors {}, because it names a class that no longer exists. Rebuild"
-                                    + " the application from scratch",
-                            types.getClass().getName(),
-                            missing);
         }
     }
 

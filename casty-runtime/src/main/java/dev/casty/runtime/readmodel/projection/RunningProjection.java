@@ -88,7 +88,7 @@ final class RunningProjection {
         if (!partitions.key().isEmpty() && !partitions.includes(record.id(), keyHash(emitter, logged))) {
             return new Handling.NotDue();
         }
-        if (!ProjectionChecks.mayHandle(projection, emitter, record.type())) {
+        if (!ProjectionChecks.handles(projection, emitter, record.type())) {
             projection.handle(logged, connection); // fails for a class that is newer than the projection's code
             var type = EventDecoding.currentName(emitter, record);
             return partitions.passedEvents().contains(type)

@@ -205,7 +205,7 @@ public final class MemoryLog implements LogStore {
             }
         } else {
             known.emitters.addAll(projection.emitters());
-            known.handledEvents.addAll(ProjectionChecks.handledEvents(projection));
+            known.handledEvents.addAll(projection.handledEvents());
         }
         loggedTypes.addAll(projection.emitters());
         classes.put(projection.name(), projection.projectionClass().getName());
@@ -219,7 +219,7 @@ public final class MemoryLog implements LogStore {
     private Positions restart(Projector projection) {
         var positions = new Positions(
                 projection.emitters(),
-                ProjectionChecks.handledEvents(projection),
+                projection.handledEvents(),
                 new long[projection.partitions()],
                 end());
         projections.put(projection.name(), positions);

@@ -6,7 +6,6 @@ import dev.casty.spi.Projector;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +29,10 @@ public final class ProjectionChecks {
                 + " rebuild the projection, or remove the emitter from the column emitters of its position");
     }
 
-    /** Returns the event classes to record for a projection. */
-    public static List<String> handledEvents(Projector projection) {
-        return Objects.requireNonNullElse(projection.handledEvents(), List.of());
-    }
-
     /** Fails for an event that this release would ignore, although another release has a handler for it. */
     public static void requireHandler(
             Projector projection, ActorType<?, ?> emitter, String eventType, List<String> recorded) {
-        if (!mayHandle(projection, emitter, eventType) && includes(recorded, emitter, eventType)) {
+        if (!handles(projection, emitter, eventType) && includes(recorded, emitter, eventType)) {
             throw new IllegalStateException("the projection " + projection.name()
                     + " has been running with a handler for " + eventType
                     + ", but ignores that event in this release. Run a release that handles it, rebuild the"
@@ -46,10 +40,10 @@ public final class ProjectionChecks {
         }
     }
 
-    /** Returns false if a projection is known to ignore an event class. */
-    public static boolean mayHandle(Projector projection, ActorType<?, ?> emitter, String eventType) {
+    /** Returns whether a projection has a handler for an event class. */
+    public static boolean handles(Projector projection, ActorType<?, ?> emitter, String eventType) {
         var own = projection.handledEvents();
-        return own == null || own.contains(eventType) || includes(own, emitter, eventType);
+        return own.contains(eventType) || includes(own, emitter, eventType);
     }
 
     private static boolean includes(List<String> eventTypes, ActorType<?, ?> emitter, String eventType) {

@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.telemetry;
 import dev.casty.ActorRef;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.MessageSet;
@@ -13,6 +14,7 @@ final class StubActorType<A> extends ActorType<A, ActorRef> {
     private final Class<A> actor;
 
     StubActorType(Class<A> actor) {
+        super(GeneratedCode.VERSION);
         this.actor = actor;
     }
 

@@ -78,7 +78,7 @@ final class Build {
     }
 
     /** Returns the jars or folders that contain the classes. */
-    static Stream<Path> locationsOf(Class<?>... classes) {
+    private static Stream<Path> locationsOf(Class<?>... classes) {
         return Stream.of(classes)
                 .map(each -> each.getProtectionDomain().getCodeSource().getLocation())
                 .map(each -> Path.of(URI.create(each.toString())));

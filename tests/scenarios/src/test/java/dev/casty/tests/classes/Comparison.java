@@ -61,22 +61,6 @@ final class Comparison {
         }
     }
 
-    /** Runs compiled actors whatever their warnings, and describes how each fails, if it does. */
-    static Map<Blueprint, String> failures(List<Blueprint> blueprints, Path classes) throws IOException {
-        var failures = new HashMap<Blueprint, String>();
-        for (var each : blueprints) {
-            // A loader for each actor keeps the memory bounded.
-            try (var loader = Build.loader(List.of(classes))) {
-                if (run(each.write(), loader) instanceof Violation violation) {
-                    failures.put(each, violation.report());
-                }
-            } catch (IllegalStateException | LinkageError e) {
-                failures.put(each, e + "\ncaused by " + causes(e));
-            }
-        }
-        return failures;
-    }
-
     private Optional<Violation> findViolation(Script script, Iterator<String> expected)
             throws ReflectiveOperationException {
         for (var session : script.sessions()) {

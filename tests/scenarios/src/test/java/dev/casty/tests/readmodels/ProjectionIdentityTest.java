@@ -8,6 +8,7 @@ import dev.casty.ActorSystem;
 import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.Projector;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.Simulation;
@@ -15,6 +16,7 @@ import dev.casty.tests.fixtures.TestSchema;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,13 +27,23 @@ import org.junit.jupiter.api.Test;
 class ProjectionIdentityTest {
     private static final String TILL = Till.class.getName();
     private static final String SENSOR = Sensor.class.getName();
+    private static final Map<String, List<Class<?>>> EVENTS =
+            Map.of(TILL, List.of(Till.Sold.class, Till.Closed.class), SENSOR, List.of(Sensor.Reading.class));
 
     private final List<Object> table = new CopyOnWriteArrayList<>();
 
     /** One release of a projection. All releases have the same class and the same table. */
     private class Release extends Projector {
         Release(String name, String... emitters) {
-            super(name, 2, emitters);
+            super(GeneratedCode.VERSION, name, 2, emitters);
+        }
+
+        @Override
+        public List<String> handledEvents() {
+            return emitters().stream()
+                    .flatMap(each -> EVENTS.getOrDefault(each, List.of()).stream())
+                    .map(Class::getName)
+                    .toList();
         }
 
         @Override
@@ -221,12 +233,7 @@ class ProjectionIdentityTest {
     void afterTheRollbackOfAnAddedHandlerItsEventsHoldTheProjectionUpUntilARebuild() {
         onEachJournal(system -> {
             var ignoring = new SalesInMemoryProjector(new SalesInMemory());
-            var handling = new Release(ignoring.name(), TILL) {
-                @Override
-                public List<String> handledEvents() {
-                    return List.of(Till.Sold.class.getName(), Till.Closed.class.getName());
-                }
-            };
+            var handling = new Release(ignoring.name(), TILL);
             table.clear();
             runToTheEnd(system, handling);
             TillRef.of(system, 1).ask(new Till.Sell(1));
@@ -253,12 +260,7 @@ class ProjectionIdentityTest {
         onEachJournal(system -> {
             var warning = "has passed events of [" + Till.Closed.class.getName() + "] before it had a handler";
             var ignoring = new SalesInMemoryProjector(new SalesInMemory());
-            var handling = new Release(ignoring.name(), TILL) {
-                @Override
-                public List<String> handledEvents() {
-                    return List.of(Till.Sold.class.getName(), Till.Closed.class.getName());
-                }
-            };
+            var handling = new Release(ignoring.name(), TILL);
             TillRef.of(system, 1).ask(new Till.Close());
             runToTheEnd(system, ignoring);
             assertThat(currentHealth(system)).doesNotContain(warning);

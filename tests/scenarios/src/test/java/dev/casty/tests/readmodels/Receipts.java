@@ -9,11 +9,13 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnRebuild;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Projection;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.Projector;
 import dev.casty.stream.Logged;
 import dev.casty.tests.fixtures.TestSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Logs receipts. Its projections need the opening of a register before the receipts of that register. */
@@ -97,13 +99,18 @@ final class Receipts {
         }
     }
 
-    /** The projection as another release declares it, or as one that was compiled before there were keys. */
+    /** The projection as another release declares it. */
     static Projector declared(Projector keyed, String key) {
         return declared(keyed, key, keyed.partitions());
     }
 
     static Projector declared(Projector keyed, String key, int partitions) {
-        return new Projector(keyed.name(), partitions, keyed.emitters().toArray(String[]::new)) {
+        return new Projector(GeneratedCode.VERSION, keyed.name(), partitions, keyed.emitters().toArray(String[]::new)) {
+            @Override
+            public List<String> handledEvents() {
+                return keyed.handledEvents();
+            }
+
             @Override
             public String partitionKey(Object event) {
                 return keyed.partitionKey(event);

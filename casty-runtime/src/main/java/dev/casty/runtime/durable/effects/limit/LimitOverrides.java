@@ -37,8 +37,7 @@ final class LimitOverrides {
         var limit = declared.get(override.name());
         if (limit == null) {
             return Optional.of("the limit " + override.name() + " is configured, but no @Limit with that name was"
-                    + " found; the known limits are " + declared.keySet() + ". Check its spelling. The limits of"
-                    + " classes that an earlier release has compiled are not listed, but can be overridden");
+                    + " found; the known limits are " + declared.keySet() + ". Check its spelling");
         }
         return override.per().isPresent() && override.starts().isEmpty() && limit.starts() == 0
                 ? Optional.of("the configured period of the limit " + override.name()

@@ -130,10 +130,7 @@ public final class CollectionField<A> {
         hasForeignCodec = recorder.hasForeignCodec();
     }
 
-    /**
-     * Assigns a former value to the field, and returns whether the field has it now. A final field can't be assigned, and
-     * neither can one of a class such as {@code TreeMap} in the generated code of earlier releases.
-     */
+    /** Assigns a former value to the field, and returns whether the field has it now. A final field can't be assigned. */
     public boolean assign(A actor, @Nullable Object collection) {
         if (type.isWrappable(field)) {
             type.recorded(actor, field, FieldAccess.assigning(collection));

@@ -10,6 +10,7 @@ import dev.casty.spi.ActorFactory;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Arguments;
 import dev.casty.spi.Detection;
+import dev.casty.spi.GeneratedCode;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
@@ -40,7 +41,9 @@ public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
     private final Handlers<Limiter> handlers = new Dispatch();
     private final StateType<Limiter> state = new State();
 
-    private LimiterType() {}
+    private LimiterType() {
+        super(GeneratedCode.VERSION);
+    }
 
     public Ref of(ActorSystem system, String name) {
         return key.ref(system, key.name().text("name", name).build());
@@ -79,6 +82,12 @@ public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
     @Override
     public Class<Limiter> actorClass() {
         return Limiter.class;
+    }
+
+    /** The contacts with the holders of permits are not stored. */
+    @Override
+    public boolean mayHoldDerivedState() {
+        return true;
     }
 
     @Override
