@@ -16,6 +16,8 @@
 // casty.schema: bad.Door$Cash has nothing
 // casty.schema: bad.Door$Shut has nothing
 // casty.schema: bad.Lamp keeps isOn: boolean
+// casty.schema: bad.Door:defaults version 3
+// casty.schema: bad.Lamp:defaults version 3
 // expect: CASTY-0222 | class Locked | the behavior Closed was removed from Door | if it was renamed to Locked
 // expect: CASTY-0222 | class Door | Door no longer accepts Shut | if it was renamed, add
 // expect: CASTY-0222 | Door(String owner, int height) | no constructor of Door can be called with the earlier arguments (owner: String)

@@ -14,6 +14,8 @@
 // casty.schema: bad.Clerk needs ()
 // casty.schema: bad.Clerk saves int
 // casty.schema: bad.Clerk takes bad.Account$Pay: bad.Account$Pay
+// casty.schema: bad.Account:defaults version 3
+// casty.schema: bad.Clerk:defaults version 3
 // expect: CASTY-0221 | Instant at | at of Account changed from LocalDateTime to Instant | bad.Account keeps at: LocalDateTime
 // expect: CASTY-0221 | int count | stored values may be null, which int cannot hold
 // expect: CASTY-0221 | Set<String> names | edits of a List can only be replayed on a List

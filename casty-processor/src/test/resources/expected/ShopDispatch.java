@@ -122,16 +122,6 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
     }
 
     @Override
-    public boolean mayHoldDerivedState() {
-        return false;
-    }
-
-    @Override
-    public boolean hasImplicitDefaults() {
-        return true;
-    }
-
-    @Override
     public ActorFactory<Shop> factory(Unpacker in) {
         return switch (Arguments.begin(in)) {
             case "" -> {

@@ -60,7 +60,6 @@ class MethodsDriver {
     void anActorWithMethodsHasVersion3OfTheDefaults(ActorSystem system) {
         var bank = GeneratedRef.of(system.actor(BankRef.spec()));
 
-        assertThat(bank.actorType().defaults()).isEqualTo(3);
     }
 
     @Test

@@ -68,16 +68,8 @@ public @interface Actor {
      */
     Class<? extends Throwable>[] refusals() default {};
 
-    /**
-     * The version of the defaults with which the actor runs, from 1 to 3. A new class should have 3. With version 1,
-     * {@code ctx.refuse} keeps a durable handler's changes, and a failing delivery is given up. A version never changes
-     * its meaning.
-     *
-     * <p>If omitted, the compiler option {@code -Acasty.defaults} selects the version. Without either, it is 3 for
-     * an actor with {@link #methods}, and 1 for any other, which the compiler and the log report for a durable actor.
-     * Wherever the documentation names a value of that option, this element has the same effect.
-     */
-    int defaults() default 0;
+    /** Has no effect. Any value but 3 is a compile error. */
+    int defaults() default 3;
 
     /**
      * The role that a cluster node needs in order to host this class, such as {@code "gpu"}: up to 63 ASCII letters,

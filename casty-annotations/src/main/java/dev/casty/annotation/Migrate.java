@@ -38,8 +38,8 @@ public @interface Migrate {
     /**
      * The messages, events and behaviors whose values mean the same after this migration as before. They are stored
      * too, in reminders, deliveries, calls and the event log, but are not migrated. The compiler therefore reports
-     * those that have a value like one that the method converts, until they are listed here. With
-     * {@code -Acasty.defaults=3}, that is an error even in a build that updates {@code casty.schema}.
+     * those that have a value like one that the method converts, until they are listed here. That is an error even
+     * in a build that updates {@code casty.schema}.
      *
      * <p>If a message needs a new meaning, such as cents instead of euros, add a new message class. Keep the old class,
      * convert its values in its handler, and list it here.

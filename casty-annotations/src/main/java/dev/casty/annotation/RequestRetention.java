@@ -24,7 +24,7 @@ public @interface RequestRetention {
      * may be handled twice. Writing the default value has that effect too.
      *
      * <p>Without it, PostgreSQL keeps any number of ids. On other storage, an actor that reaches its limit rejects new
-     * ids, or forgets old ones if it was compiled without {@code -Acasty.defaults=2} or later.
+     * ids.
      */
     int count() default 10_000;
 }

@@ -21,8 +21,8 @@ import java.lang.annotation.Target;
  * a reminder. A plain {@code send} or {@code ask} is never retried.
  *
  * <p>Each attempt repeats the handler's external calls and asks. Give an external service an idempotency key, and
- * change durable actors with {@code ctx.deliverTo} or {@code ctx.call}. With {@code -Acasty.defaults=3}, a plain ask
- * that would change one fails the attempt; older versions only report it.
+ * change durable actors with {@code ctx.deliverTo} or {@code ctx.call}. A plain ask that would change one fails the
+ * attempt.
  *
  * <p>An attempt fails if the handler throws, if the {@code CompletionStage} that it returns fails, or if the current
  * behavior has no handler for the message. However, if a durable handler's stage fails after it was returned, the
@@ -35,10 +35,7 @@ import java.lang.annotation.Target;
  * <table>
  * <caption>Default policies</caption>
  * <tr><th>Message</th><th>Attempts</th><th>Backoff</th></tr>
- * <tr><td>Delivery or reply to a durable actor</td>
- *     <td>as many as its supervision allows restarts (3 by default), but between 1 and 9. With
- *         {@code -Acasty.defaults=2} or later, there is no limit</td>
- *     <td>200 ms to 25 s, doubling</td></tr>
+ * <tr><td>Delivery or reply to a durable actor</td><td>unlimited</td><td>200 ms to 25 s, doubling</td></tr>
  * <tr><td>Delivery to a non-durable actor</td><td>unlimited</td><td>200 ms to 25 s, doubling</td></tr>
  * <tr><td>Reminder</td><td>unlimited</td><td>30 s to 16 min, doubling</td></tr>
  * </table>

@@ -44,6 +44,6 @@ public @interface Saga {
      */
     Class<? extends Throwable>[] refusals() default {};
 
-    /** The version of the defaults with which the saga is compiled and runs; see {@link Actor#defaults}. */
-    int defaults() default 0;
+    /** Has no effect. Any value but 3 is a compile error. */
+    int defaults() default 3;
 }

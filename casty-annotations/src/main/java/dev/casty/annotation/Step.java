@@ -19,10 +19,10 @@ import java.lang.annotation.Target;
  * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done.
  * It is itself undone unless all were refused or withdrawn, and have certainly had no effect.
  *
- * <p>With {@code -Acasty.defaults=3}, declarations decide how a step is undone, and its body doesn't. A step must have
- * an {@link #undo} method unless it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by
- * optional steps. A {@code StepId} parameter declares an external request, which outlasts the refusal of the step's
- * calls unless the step has {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
+ * <p>Declarations decide how a step is undone, and its body doesn't. A step must have an {@link #undo} method unless
+ * it is a {@link #pointOfNoReturn}, certainly follows one, or is followed only by optional steps. A {@code StepId}
+ * parameter declares an external request, which outlasts the refusal of the step's calls unless the step has
+ * {@link #trustRefusal}. So does a {@link Provided} service at a declared point of no return.
  *
  * @since 0.1.0
  */
@@ -51,9 +51,8 @@ public @interface Step {
 
     /**
      * Whether this step can't be undone. Once it may have taken effect, the saga only goes forward: it can't be
-     * canceled, and a failure waits for an operator. A step that has no undo method and follows a step with one is such
-     * a point without this declaration. With {@code -Acasty.defaults=3}, so is every step that has no undo method and
-     * is not optional.
+     * canceled, and a failure waits for an operator. A step that has no undo method and is not optional is such a point
+     * without this declaration.
      */
     boolean pointOfNoReturn() default false;
 

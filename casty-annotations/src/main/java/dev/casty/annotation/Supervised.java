@@ -35,8 +35,8 @@ public @interface Supervised {
     String within() default "60s";
 
     /**
-     * The delay before each restart. There is none by default. With {@code -Acasty.defaults=2} or later, a durable
-     * actor skips it after a failed delivery, reply or reminder.
+     * The delay before each restart. There is none by default. A durable actor skips it after a failed delivery,
+     * reply or reminder.
      */
     Backoff backoff() default @Backoff(initial = "0ms", max = "0ms");
 

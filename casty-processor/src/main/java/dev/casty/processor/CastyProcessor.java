@@ -55,7 +55,7 @@ public final class CastyProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(DefaultsOption.NAME, ClassProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
+        return Set.of(DefaultsCheck.OPTION, ClassProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
     }
 
     @Override

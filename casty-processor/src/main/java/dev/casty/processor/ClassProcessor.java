@@ -11,7 +11,6 @@ import dev.casty.processor.generate.codec.SharedCodecs;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.HiddenOverload;
@@ -74,6 +73,7 @@ final class ClassProcessor {
     private final LimitValidator limitValidator = new LimitValidator();
     private final CollisionChecks collisions;
     private final SchemaGate schemaGate;
+    private final DefaultsCheck defaults;
     private final SharedCodecs sharedCodecs = new SharedCodecs();
 
     /** The actors to include in the diagram, by name. */
@@ -81,12 +81,13 @@ final class ClassProcessor {
 
     private final Map<String, UnionModel> diagramUnions = new LinkedHashMap<>();
 
-    ClassProcessor(ProcessingEnvironment environment, Reporter reporter, Defaults moduleDefaults) {
+    ClassProcessor(ProcessingEnvironment environment, Reporter reporter) {
         this.environment = environment;
         this.reporter = reporter;
         tool = BuildTool.of(environment);
         collisions = new CollisionChecks(environment);
-        schemaGate = new SchemaGate(environment, moduleDefaults);
+        schemaGate = new SchemaGate(environment);
+        defaults = new DefaultsCheck(environment.getOptions());
     }
 
     /** Takes whether the class has already been deferred by one round. */
@@ -120,7 +121,7 @@ final class ClassProcessor {
             reporter.warn(actorValidator.warnings(actor));
         }
         // Schema violations don't affect code generation.
-        var errors = isValid ? schemaGate.check(actor, compilation) : violations;
+        var errors = isValid ? schemaGate.check(actor, defaults.isConfirmedFor(type), compilation) : violations;
         return resultOf(actor, actor.resolved(), errors, isValid);
     }
 
@@ -151,6 +152,7 @@ final class ClassProcessor {
         }
         return Stream.of(
                         hiddenOverloads(type, compilation, HiddenOverload::isOperation),
+                        DefaultsCheck.checkElement(type, actor.declaration()),
                         actorValidator.validate(actor),
                         collisions.add(actor, compilation),
                         limitValidator.validate(actor),
@@ -219,6 +221,7 @@ final class ClassProcessor {
             violations.add(MissingParameterNames.in(saga.declaration()));
         } else if (saga.resolved()) {
             warnAboutHiddenOverloads(type, compilation);
+            violations.addAll(DefaultsCheck.checkElement(type, saga.declaration()));
             violations.addAll(SagaValidator.validate(saga));
             ElementFilter.methodsIn(type.getEnclosedElements()).stream()
                     .flatMap(each -> LimitReader.read(each, Origin.of(each)).stream())
@@ -282,7 +285,10 @@ final class ClassProcessor {
 
     /** Called in the last round. */
     void finish(boolean hasErrors, Compilation compilation) {
-        schemaGate.finish(hasErrors, compilation);
+        // An earlier error would end processing before the ref of a saga exists, and cause follow-up errors.
+        var wrongOption = defaults.checkOption();
+        wrongOption.ifPresent(each -> environment.getMessager().printMessage(Kind.ERROR, each));
+        schemaGate.finish(hasErrors || wrongOption.isPresent(), compilation);
         if (prints("diagram")) {
             note(DiagramWriter.write(diagramActors.values(), diagramUnions.values()));
         }

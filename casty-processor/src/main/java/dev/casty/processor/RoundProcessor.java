@@ -4,7 +4,6 @@ import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
 import dev.casty.processor.incremental.IncrementalBuild;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.HostingReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
@@ -53,7 +52,6 @@ final class RoundProcessor {
     private final PlacementValidator placementValidator = new PlacementValidator();
     private final ClassProcessor classes;
     private final RoundOutput output;
-    private final Defaults defaults;
 
     /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
     private final Set<String> sources = new LinkedHashSet<>();
@@ -84,8 +82,7 @@ final class RoundProcessor {
         names = new GeneratedNames(files);
         output = new RoundOutput(environment, build);
         reporter = new Reporter(environment.getMessager());
-        defaults = DefaultsOption.read(environment);
-        classes = new ClassProcessor(environment, reporter, defaults);
+        classes = new ClassProcessor(environment, reporter);
     }
 
     /**
@@ -101,8 +98,7 @@ final class RoundProcessor {
         }
         names.markCurrent(writtenOperations);
         var annotated = annotatedClasses(round);
-        var compilation =
-                new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources, defaults);
+        var compilation = new Compilation(environment.getElementUtils(), environment.getTypeUtils(), names, sources);
         output.beginRound();
         output.write(null, () -> build.beginRound(roots, compilation));
 

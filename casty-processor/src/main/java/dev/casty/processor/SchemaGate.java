@@ -1,5 +1,7 @@
 package dev.casty.processor;
 
+import dev.casty.processor.evolution.ChangedBehaviorRule;
+import dev.casty.processor.evolution.ChangedViewRule;
 import dev.casty.processor.evolution.Evolution;
 import dev.casty.processor.evolution.Findings;
 import dev.casty.processor.evolution.NullMarks;
@@ -7,9 +9,7 @@ import dev.casty.processor.evolution.ProjectionRule;
 import dev.casty.processor.evolution.RemovedActors;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.evolution.UnmigratedMessageRule;
-import dev.casty.processor.evolution.UnnoticedChangeRule;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Declaration;
@@ -19,8 +19,8 @@ import dev.casty.processor.report.Code;
 import dev.casty.processor.report.DiagnosticFormatter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
-import dev.casty.processor.schema.Baseline;
 import dev.casty.processor.schema.ProjectionFacts;
+import dev.casty.processor.schema.Schema;
 import dev.casty.processor.schema.SchemaException;
 import dev.casty.processor.schema.SchemaFile;
 import java.nio.file.Path;
@@ -53,11 +53,10 @@ final class SchemaGate {
     private final ProcessingEnvironment environment;
     private final Optional<Path> named;
     private final boolean isUpdating;
-    private final Defaults moduleDefaults;
     private final SchemaUpdates updates;
 
     /** The contents of each file; empty if it is unusable, which is reported once. */
-    private final Map<Path, Optional<Baseline>> baselines = new HashMap<>();
+    private final Map<Path, Optional<Schema>> baselines = new HashMap<>();
 
     /** Printed in the last round, because with {@code -Werror} a warning would end processing early. */
     private final Map<String, Kind> remarks = new LinkedHashMap<>();
@@ -67,12 +66,11 @@ final class SchemaGate {
 
     /** The check of one class against the file that covers it. */
     private interface Comparison {
-        List<Violation> with(SchemaFile file, Baseline baseline);
+        List<Violation> with(SchemaFile file, Schema baseline);
     }
 
-    SchemaGate(ProcessingEnvironment environment, Defaults moduleDefaults) {
+    SchemaGate(ProcessingEnvironment environment) {
         this.environment = environment;
-        this.moduleDefaults = moduleDefaults;
         var options = environment.getOptions();
         named = Optional.ofNullable(options.get(FILE))
                 .filter(each -> !each.isBlank())
@@ -90,10 +88,16 @@ final class SchemaGate {
         updates = new SchemaUpdates(environment);
     }
 
-    /** Returns the actor's incompatibilities with earlier versions, or else what the file is missing. */
-    List<Violation> check(ActorModel actor, Compilation compilation) {
-        var violations =
-                check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
+    /**
+     * Returns the actor's incompatibilities with earlier versions, or else what the file is missing.
+     *
+     * @param hasConfirmedDefaults see {@link DefaultsCheck#isConfirmedFor}
+     */
+    List<Violation> check(ActorModel actor, boolean hasConfirmedDefaults, Compilation compilation) {
+        var violations = check(
+                actor.declaration(),
+                compilation,
+                (file, baseline) -> check(actor, hasConfirmedDefaults, compilation, file, baseline));
         if (actor.durability() instanceof Durable) {
             reportMissingFile(actor, compilation);
         }
@@ -121,7 +125,7 @@ final class SchemaGate {
         var cause =
                 module.map(each -> each.path().resolve(FILE) + " doesn't exist. Create it as an empty file" + update);
         if (!actor.operations().operations().isEmpty()) {
-            // Nothing in the source shows that a parameter's name is stored, so every version of the defaults warns.
+            // Nothing in the source shows that a parameter's name is stored, so this is more than a note.
             addRemark(
                     Kind.WARNING,
                     prefix + "renaming an operation or a parameter would silently lose its stored values, because "
@@ -129,7 +133,8 @@ final class SchemaGate {
                                     + update));
         } else {
             cause.ifPresent(each -> addRemark(
-                    Kind.NOTE, prefix + "changes that make stored states unreadable are not detected, because " + each));
+                    Kind.NOTE,
+                    prefix + "changes that make stored states unreadable are not detected, because " + each));
         }
     }
 
@@ -213,13 +218,9 @@ final class SchemaGate {
     }
 
     private List<Violation> check(
-            ProjectionModel projection, Compilation compilation, SchemaFile file, Baseline baseline) {
+            ProjectionModel projection, Compilation compilation, SchemaFile file, Schema baseline) {
         var rule = new ProjectionRule(
-                projection,
-                baseline.schema(),
-                new SourceDeclarationLookup(compilation),
-                file.name(),
-                named.isPresent());
+                projection, baseline, new SourceDeclarationLookup(compilation), file.name(), named.isPresent());
         var incompatibilities = rule.incompatibilities();
         if (!incompatibilities.isEmpty()) {
             return incompatibilities;
@@ -234,14 +235,15 @@ final class SchemaGate {
         return rule.omissions();
     }
 
-    private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file, Baseline baseline) {
+    private List<Violation> check(
+            ActorModel actor, boolean hasConfirmedDefaults, Compilation compilation, SchemaFile file, Schema baseline) {
         boolean isClustered = compilation.isClustered();
         var now = ActorFacts.of(actor, isClustered);
-        if (baseline.schema().hasSubject(ActorFacts.subject(actor))) {
+        if (baseline.hasSubject(ActorFacts.subject(actor))) {
             described.add(ActorFacts.subject(actor));
         }
-        var evolution = new Evolution(
-                actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());
+        var evolution =
+                new Evolution(actor, baseline, now, isClustered, new SourceDeclarationLookup(compilation), file.name());
         var sameName = SchemaRules.classesWithSameName(evolution);
         if (!sameName.isEmpty()) {
             // Usually an older version that is kept for a test. The file describes the current one.
@@ -254,69 +256,44 @@ final class SchemaGate {
             }
             return List.of();
         }
-        var unnoticed = new UnnoticedChangeRule(evolution);
-        var converted = unnoticed.convertedDefaults();
-        if (converted.isPresent()) {
-            return List.of(converted.get());
+        var changedBehavior = new ChangedBehaviorRule(evolution).check().filter(_ -> !hasConfirmedDefaults);
+        if (changedBehavior.isPresent() && !isUpdating) {
+            return List.of(changedBehavior.get());
         }
-        unnoticed.olderDefaults().ifPresent(this::warn);
+        changedBehavior.ifPresent(this::warn);
+        return checkChanges(evolution, file);
+    }
+
+    private List<Violation> checkChanges(Evolution evolution, SchemaFile file) {
         var findings = SchemaRules.check(evolution, named.isPresent());
-        if (!findings.incompatibilities().isEmpty()) {
-            return isUpdating || baseline.isStrict()
-                    ? findings.incompatibilitiesAndRisks()
-                    : findings.incompatibilities();
+        var errors = findings.incompatibilitiesAndRisks();
+        if (!errors.isEmpty()) {
+            return errors;
         }
-        if (!findings.risks().isEmpty()) {
-            if (baseline.isStrict() || (isUpdating && !mayPredateTheCheck(evolution, findings))) {
-                return findings.risks();
-            }
-            findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));
+        var views = new ChangedViewRule(evolution);
+        views.changedView().ifPresent(this::warn);
+        if (!isUpdating && views.unrecordedView().isPresent()) {
+            noteUnlisted(file.name(), "views", "changing their methods");
         }
-        report(unnoticed, file);
         var unmigrated = UnmigratedMessageRule.ofNewMigrations(evolution);
-        if (!unmigrated.isEmpty() && (!isUpdating || actor.defaults().version() >= 3)) {
-            return unmigrated;
+        if (!unmigrated.isEmpty()) {
+            return unmigrated; // also in an update, after which the file wouldn't show which messages are older
         }
         if (!isUpdating) {
-            return omissions(evolution, findings, compilation);
+            return omissions(evolution, findings);
         }
-        // Once the file has the new version, it no longer shows which messages are older.
-        var consequence = "this warning is not repeated, because " + file.name() + " now records the migration";
-        unmigrated.forEach(each -> warn(each.because(consequence, "version 3 of the defaults rejects such an update")));
-        if (!now.facts().isEmpty()) {
-            var facts =
-                    new NullMarks(evolution).marked().with(findings.waivers()).with(unnoticed.newLines());
-            updates.add(file, ActorFacts.subject(actor), actor.stateVersion(), facts);
+        if (!evolution.current().facts().isEmpty()) {
+            var facts = new NullMarks(evolution)
+                    .marked()
+                    .with(views.unrecordedView().stream().toList())
+                    .with(new ChangedBehaviorRule(evolution).line().stream().toList());
+            updates.add(file, evolution.subject(), evolution.actor().stateVersion(), facts);
         }
         return List.of();
     }
 
-    private void report(UnnoticedChangeRule rule, SchemaFile file) {
-        rule.changedView().ifPresent(this::warn);
-        if (!isUpdating && rule.unrecordedView().isPresent()) {
-            noteUnlisted(file.name(), "views", "changing their methods");
-        }
-    }
-
-    /**
-     * Returns whether an earlier release, which didn't ask for {@code @Dropped} or {@code @Defaulted}, has accepted
-     * these sources. An error could no longer save any values then.
-     */
-    private boolean mayPredateTheCheck(Evolution evolution, Findings findings) {
-        return findings.omissions().isEmpty() && SchemaRules.areRisksWaivable(evolution, findings, named.isPresent());
-    }
-
-    private String tolerated(Violation risk, SchemaFile file) {
-        return risk.code() + " is tolerated, because " + file.name() + " predates that check: " + risk.summary()
-                + (isUpdating ? ". The file now records this as accepted" : "");
-    }
-
     /** Returns what a file must list but doesn't, and adds a note about the lines that are optional. */
-    private List<Violation> omissions(Evolution evolution, Findings findings, Compilation compilation) {
-        if (evolution.recorded().facts().isEmpty() && wasOverlooked(evolution.actor(), compilation)) {
-            findings.omissions().forEach(this::warn);
-            return List.of();
-        }
+    private List<Violation> omissions(Evolution evolution, Findings findings) {
         if (findings.omissions().isEmpty()) {
             if (!new NullMarks(evolution).unrecorded().isEmpty()) {
                 noteUnlisted(evolution.file(), "nullable Kotlin properties", "making them non-null");
@@ -331,14 +308,6 @@ final class SchemaGate {
         return findings.omissions();
     }
 
-    /** Earlier releases found a module's file only for sources below {@code src/main}, and otherwise left it empty. */
-    private boolean wasOverlooked(ActorModel actor, Compilation compilation) {
-        return named.isEmpty()
-                && ModuleFolder.of(compilation, actor.declaration().origin().element(), environment.getFiler())
-                        .filter(each -> !each.hasStandardLayout())
-                        .isPresent();
-    }
-
     private void warn(Violation violation) {
         addRemark(Kind.WARNING, DiagnosticFormatter.of(violation));
     }
@@ -348,14 +317,8 @@ final class SchemaGate {
         addRemark(Kind.NOTE, risk + ". Compile once with -A" + UPDATE + "=true");
     }
 
-    /** Returns the kind of remark about a deleted class. */
-    private static Kind missingSeverity(int defaults) {
-        return defaults > Defaults.ORIGINAL ? Kind.WARNING : Kind.NOTE;
-    }
-
-    /** Classes with different defaults can cause the same remark, which is then printed once, as a warning. */
     private void addRemark(Kind kind, String text) {
-        remarks.merge(text, kind, (first, second) -> first == Kind.WARNING ? first : second);
+        remarks.put(text, kind);
     }
 
     /** Called in the last round. */
@@ -363,8 +326,8 @@ final class SchemaGate {
         if (!hasErrors && named.isEmpty()) { // a named file may be shared with modules that the compiler can't see
             baselines.values().stream()
                     .flatMap(Optional::stream)
-                    .flatMap(each -> RemovedActors.in(each.schema(), new SourceDeclarationLookup(compilation)).stream())
-                    .forEach(each -> addRemark(missingSeverity(moduleDefaults.version()), each));
+                    .flatMap(each -> RemovedActors.in(each, new SourceDeclarationLookup(compilation)).stream())
+                    .forEach(each -> addRemark(Kind.WARNING, each));
         }
         remarks.forEach((text, kind) -> environment.getMessager().printMessage(kind, text));
         if (!hasErrors) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import javax.annotation.processing.Processor;
+import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -24,14 +25,14 @@ import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 
 /** Runs the processor in one of the two supported compilers. */
 enum Compiler {
-    JAVAC(List.of("-Xlint:all,-processing,-options", "-Werror", "-source", "21", "-proc:full")) {
+    JAVAC(List.of("-Xlint:all,-processing,-options", "-Werror", "-source", "25", "-proc:full")) {
         @Override
         JavaCompiler tool() {
             return ToolProvider.getSystemJavaCompiler();
         }
     },
     ECJ(List.of(
-            "-21",
+            "-25",
             "-warn:+unused,unchecked,raw,dep-ann,static-access,-warningToken,-unusedArgument",
             "-proceedOnError")) {
         @Override
@@ -95,10 +96,19 @@ enum Compiler {
             var output = new StringWriter();
             var task = tool().getTask(output, files, found, all, null, files.getJavaFileObjectsFromPaths(sources));
             task.setProcessors(processors);
-            return new Compiled(found.getDiagnostics(), new TreeMap<>(), run(task, output)).withGenerated(out);
+            var crash = run(task, output);
+            var diagnostics = found.getDiagnostics().stream()
+                    .filter(each -> !isUnusedLambdaParameter(each))
+                    .toList();
+            return new Compiled(diagnostics, new TreeMap<>(), crash).withGenerated(out);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** ECJ has no option for this counterpart of {@code -unusedArgument}. */
+    private static boolean isUnusedLambdaParameter(Diagnostic<?> diagnostic) {
+        return diagnostic.getMessage(Locale.ROOT).startsWith("The value of the lambda parameter");
     }
 
     /** javac rethrows a processor's exception, whereas ECJ prints it. */

@@ -193,9 +193,7 @@ class ConvertedActorTest {
                 out,
                 Stream.concat(Compiler.libraries().stream(), Stream.of(out)).toList(),
                 List.of(new CastyProcessor()),
-                Stream.concat(
-                                Stream.of("-Acasty.defaults=3", "-Acasty.print=state", "-g", "--allow-warnings"),
-                                Stream.of(options))
+                Stream.concat(Stream.of("-Acasty.print=state", "-g", "--allow-warnings"), Stream.of(options))
                         .toList());
         assertThat(compiled.crash()).isEmpty();
         assertThat(compiled.errors()).isEmpty();

@@ -3,8 +3,6 @@ package dev.casty.processor;
 import static dev.casty.processor.SchemaModule.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,12 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks which version of the defaults a class gets, and what the compiler reports. It runs with {@code -Werror}. */
+/** A program that was written for other defaults never compiles unnoticed. These compilations have {@code -Werror}. */
 class DefaultsTest {
-    private static final String V1 = "-Acasty.defaults=1";
-    private static final String V2 = "-Acasty.defaults=2";
-    private static final String V3 = "-Acasty.defaults=3";
-    private static final String IMPLICIT = "no version of the defaults is selected for ";
+    private static final String UPGRADE_STEP = "docs/reference/upgrading.md#changes-of-behavior";
 
     @TempDir
     Path folder;
@@ -26,124 +21,105 @@ class DefaultsTest {
 
     @BeforeEach
     void createAModuleWithAnEmptySchema() {
-        module = SchemaModule.withoutDefaults(folder);
+        module = new SchemaModule(folder);
     }
 
-    private static String actor(String name, String elements) {
-        return "@Actor(%s) @Durable final class %s { int count; @On void ping(Ping ping) {} }\n"
-                .formatted(elements, name);
-    }
-
-    /** Only version 3 rejects a step without an undo method. */
-    private static String saga(String elements) {
+    /** Returns a durable actor and a saga that have these elements in their annotations. */
+    private static String classes(String elements) {
         return """
-            @Saga(%s) @Keyed("trip") abstract class Trip {
+            @Actor(%1$s) @Durable final class Cart { int count; @On void ping(Ping ping) {} }
+            @Saga(%1$s) @Keyed("trip") abstract class Trip {
                 Trip(String id) {}
                 @Start void plan(Ping ping) {}
-                @Step void first() {}
-                @Step void second() {}
+                @Step void book() {}
             }
             """.formatted(elements);
     }
 
-    @Test
-    void theElementTakesPrecedenceOverTheOption() {
-        var generated = module.compile(
-                        actor("Old", "defaults = 1") + actor("Cart", "") + actor("Till", "defaults = 3"), V2, UPDATE)
-                .generated();
-
-        assertThat(generated.get("shop/OldDispatch.java")).doesNotContain("efaults()");
-        assertThat(generated.get("shop/CartDispatch.java")).containsIgnoringWhitespaces("defaults() { return 2; }");
-        assertThat(generated.get("shop/TillDispatch.java")).containsIgnoringWhitespaces("defaults() { return 3; }");
-        assertThat(module.text().lines().filter(each -> each.contains(":defaults")))
-                .containsExactly("shop.Cart:defaults version 2", "shop.Till:defaults version 3");
+    /** Version 1 has no line. */
+    private void recordWith(int version) {
+        module.release(classes("")).deleteLines(":defaults");
+        if (version > 1) {
+            module.addLines(
+                    "shop.Cart:defaults version %1$d\nshop.TripSaga:defaults version %1$d\n".formatted(version));
+        }
     }
 
     @Test
-    void aSagaIsCheckedAndRunsWithItsOwnVersion() {
-        assertThat(module.check(saga("defaults = 3"), UPDATE))
-                .singleElement()
-                .asString()
-                .contains("CASTY-0777");
+    void aNewDurableClassIsRecordedWithVersion3() {
+        var source = classes("") + "@Actor final class Clock { @On void ping(Ping ping) {} }";
 
-        var older = module.compile(saga("defaults = 2"), V3, UPDATE);
+        assertThat(module.clustered().release(source).compile(source).diagnostics())
+                .isEmpty();
+        assertThat(module.text().lines().filter(each -> each.contains(":defaults")))
+                .containsExactly("shop.Cart:defaults version 3", "shop.TripSaga:defaults version 3");
+    }
 
-        assertThat(older.errors()).isEmpty();
-        assertThat(older.generated().get("shop/TripDispatch.java"))
-                .containsIgnoringWhitespaces("defaults() { return 2; }");
+    @Test
+    void theOptionAndTheElementFor3AreHarmlessEvenIfTheFileLacksTheLine() {
+        recordWith(1);
+
+        assertThat(module.compile(classes(""), "-Acasty.defaults=3").diagnostics())
+                .isEmpty();
+        assertThat(module.compile(classes("defaults = 3")).diagnostics()).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 0, 4})
-    void anUnknownVersionIsAnError(int version) {
-        var element = "defaults = " + version;
+    @ValueSource(strings = {"1", "2", "4", "latest"})
+    void anyOtherOptionIsAnError(String value) {
+        assertThat(module.check(classes(""), UPDATE, "-Acasty.defaults=" + value))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0513] -Acasty.defaults=" + value, UPGRADE_STEP);
+        assertThat(module.text()).isEmpty();
+    }
 
-        assertThat(module.check(actor("Cart", element) + saga(element), UPDATE))
-                .filteredOn(
-                        each -> each.contains("[CASTY-0513]") && each.contains("from 1 to 3, but declares " + version))
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 4})
+    void anyOtherElementIsAnError(int version) {
+        assertThat(module.check(classes("defaults = " + version), UPDATE, "-Acasty.defaults=3"))
+                .hasSize(2)
+                .allSatisfy(each ->
+                        assertThat(each).contains("[CASTY-0513]", "declares defaults = " + version, UPGRADE_STEP));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aClassThatIsRecordedWithAnotherVersionGetsAnErrorUntilAnUpdate(int version) {
+        recordWith(version);
+
+        assertThat(module.check(classes("")))
+                .anySatisfy(each -> assertThat(each)
+                        .contains(
+                                "[CASTY-0234] Cart", "ctx.refuse", "timers", "rejects asks", "own SQL", UPGRADE_STEP));
+        assertThat(module.remarks(classes(""), UPDATE, "--allow-warnings"))
+                .filteredOn(each -> each.startsWith("WARNING: [CASTY-0234]"))
                 .hasSize(2);
+        assertThat(module.compile(classes("")).diagnostics()).isEmpty();
     }
 
     @Test
-    void loweringADeclaredVersionIsReportedWhateverTheOptionIs() {
-        module.release(actor("Cart", "defaults = 3"));
+    void theLineInTheErrorSettlesItToo() {
+        recordWith(1);
 
-        assertThat(module.remarks(actor("Cart", "defaults = 3"), V1)).isEmpty();
-        assertThat(module.remarks(actor("Cart", "defaults = 2"), V3))
+        module.addLines("shop.Cart:defaults version 3\n");
+        assertThat(module.check(classes("")))
                 .singleElement()
                 .asString()
-                .contains("WARNING: [CASTY-0233]", "compiled with version 2", "help: declare defaults = 3 in @Actor;");
+                .contains("[CASTY-0234] Trip", "shop.TripSaga:defaults version 3");
+
+        module.addLines("shop.TripSaga:defaults version 3\n");
+        assertThat(module.compile(classes("")).diagnostics()).isEmpty();
     }
 
     @Test
-    void aDeletedClassStaysANoteInAModuleWithoutTheOption() {
-        module.release(actor("Cart", "defaults = 1") + actor("Till", "defaults = 3"));
+    void aConversionToMethodsDoesNotHideTheError() {
+        module.release("@Actor @Durable final class Till { record Pay() {} int count; @On void pay(Pay pay) {} }")
+                .deleteLines(":defaults");
 
-        assertThat(module.remarks(actor("Cart", "defaults = 1")))
+        assertThat(module.check("@Actor(methods = true) @Durable final class Till { int count; @On void pay() {} }"))
                 .singleElement()
                 .asString()
-                .startsWith("NOTE: [CASTY-0222] the durable actor shop.Till ");
-    }
-
-    @Test
-    void aMissingFileIsOneWarningIfAnyClassHasNewerDefaults() throws IOException {
-        Files.delete(folder.resolve("casty.schema"));
-
-        assertThat(module.remarks(actor("Cart", "defaults = 1"), V3))
-                .singleElement()
-                .asString()
-                .startsWith("NOTE: [CASTY-0224]");
-        assertThat(module.remarks(actor("Cart", "defaults = 1") + actor("Till", "defaults = 3")))
-                .singleElement()
-                .asString()
-                .startsWith("WARNING: [CASTY-0224]");
-    }
-
-    @Test
-    void anImplicitVersionIsANoteWhileAndAfterTheFileIsFilled() {
-        var source = actor("Cart", "") + saga("") + actor("Till", "defaults = 1")
-                + "@Actor final class Clock { @On void ping(Ping ping) {} }";
-        var note = "NOTE: " + IMPLICIT + "Cart and Trip, so";
-
-        assertThat(module.remarks(source, UPDATE))
-                .allMatch(each -> each.startsWith("NOTE"))
-                .anyMatch(each -> each.startsWith(note));
-        assertThat(module.remarks(source)).singleElement().asString().startsWith(note);
-        assertThat(module.check(source)).isEmpty();
-    }
-
-    @Test
-    void anImplicitVersionIsAWarningIfTheFileIsReportedAsEmpty() {
-        assertThat(module.remarks(actor("Cart", "")))
-                .singleElement()
-                .asString()
-                .startsWith("WARNING: " + IMPLICIT + "Cart,");
-    }
-
-    @Test
-    void anExplicitVersion1IsNotReported() {
-        assertThat(module.remarks(actor("Cart", "") + saga(""), V1)).isEmpty();
-        assertThat(module.remarks(actor("Cart", "defaults = 1") + saga("defaults = 1")))
-                .isEmpty();
+                .contains("[CASTY-0234] Till");
     }
 }

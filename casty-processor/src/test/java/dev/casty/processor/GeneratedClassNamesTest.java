@@ -136,7 +136,7 @@ class GeneratedClassNamesTest {
 
         var output = Jvm.of(classPath, "org.eclipse.jdt.internal.compiler.batch.Main")
                 .run(
-                        "-21",
+                        "-25",
                         "-nowarn",
                         "-d",
                         out,

@@ -86,7 +86,7 @@ class OperationRoundsTest {
     @EnumSource
     void aSagaAndItsCallerBothWaitForRecords(Compiler compiler) {
         var saga = """
-            @Saga(defaults = 3) @Keyed("refund") abstract class Refund {
+            @Saga @Keyed("refund") abstract class Refund {
                 record Begin(WalletOp.Pay payment) {}
                 Refund(String id) {}
                 @Start void begin(Begin begin) {}

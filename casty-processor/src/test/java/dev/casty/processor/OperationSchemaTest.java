@@ -38,7 +38,7 @@ class OperationSchemaTest {
                 | @On void pay(long fee, long cents, String note) {}
         """)
     void aChangeIsRejectedUntilItKeepsTheStoredValues(String rejected, String message, String accepted) {
-        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
+        var module = new SchemaModule(temp).release(wallet(PAY));
 
         assertThat(module.update(wallet(rejected))).singleElement().asString().contains(message);
         assertThat(module.update(wallet(accepted))).isEmpty();
@@ -47,7 +47,7 @@ class OperationSchemaTest {
 
     @Test
     void anErrorPointsAtTheMethod() {
-        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
+        var module = new SchemaModule(temp).release(wallet(PAY));
         var source = wallet("\n@On void pay(long cents) {}\n");
 
         var errors = module.compile(source).diagnostics();
@@ -61,7 +61,7 @@ class OperationSchemaTest {
     @Test
     void anActorIsConvertedAndBackWithOneUpdateEach() {
         var records = """
-            @Actor(defaults = 3) @Durable @Keyed("wallet") final class Wallet {
+            @Actor @Durable @Keyed("wallet") final class Wallet {
                 record Pay(long cents, long fee) {}
                 record GetTotal() {}
                 long balance;
@@ -78,7 +78,7 @@ class OperationSchemaTest {
                 @On @StableName("shop.Wallet$GetTotal") long total() { return balance; }
             }
             """;
-        var module = SchemaModule.withoutDefaults(temp).clustered().release(records);
+        var module = new SchemaModule(temp).clustered().release(records);
 
         assertThat(module.update(methods.replace("long fee", "long charge")))
                 .singleElement()
@@ -89,19 +89,8 @@ class OperationSchemaTest {
     }
 
     @Test
-    void anActorThatRanWithVersion1MustDeclareAVersion() {
-        var records = "@Actor @Durable final class Wallet { record Pay(long cents, long fee) {} long balance;"
-                + " @On void pay(Pay pay) {} }";
-        var module = SchemaModule.withoutDefaults(temp).release(records);
-
-        assertThat(module.update(wallet(PAY))).singleElement().asString().contains("[CASTY-0234]");
-        assertThat(module.check(wallet(PAY), SchemaModule.UPDATE, "-Acasty.defaults=1"))
-                .isEmpty();
-    }
-
-    @Test
     void aMigrationCanNameTheRecordOfAnOperation() {
-        var module = SchemaModule.withoutDefaults(temp).release(wallet("@On void fee(long balance) {}"));
+        var module = new SchemaModule(temp).release(wallet("@On void fee(long balance) {}"));
         var migrated = """
             @Actor(methods = true) @Durable @StateVersion(2) final class Wallet {
                 record V1(long balance) {}
@@ -121,21 +110,11 @@ class OperationSchemaTest {
     }
 
     @Test
-    void aNewActorGetsVersion3AndKeepsIt() {
-        var module = SchemaModule.withoutDefaults(temp).release(wallet(PAY));
-
-        assertThat(module.text()).contains("shop.Wallet:defaults version 3");
-        assertThat(module.compile(wallet(PAY)).diagnostics()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1", "3"})
-    void aMissingFileIsAWarningWithAnyDefaults(int defaults) throws IOException {
-        var module = SchemaModule.withoutDefaults(temp);
+    void aMissingFileIsAWarning() throws IOException {
+        var module = new SchemaModule(temp);
         Files.delete(temp.resolve("casty.schema"));
 
-        var diagnostics =
-                module.compile(wallet(PAY), "-Acasty.defaults=" + defaults).diagnostics();
+        var diagnostics = module.compile(wallet(PAY)).diagnostics();
 
         assertThat(diagnostics)
                 .map(each -> each.getKind() + " " + each.getMessage(Locale.ROOT))
@@ -145,7 +124,7 @@ class OperationSchemaTest {
     @Test
     void theOperationsOfAnyActorAreRecordedBecauseItMayGetDeliveries() {
         var gateway = "@Actor(methods = true) final class Gateway { @On void charge(long cents) {} }";
-        var module = SchemaModule.withoutDefaults(temp);
+        var module = new SchemaModule(temp);
 
         assertThat(module.check(gateway)).isEmpty();
         assertThat(module.remarks(gateway)).singleElement().asString().contains("NOTE", "would go unnoticed");
@@ -166,7 +145,7 @@ class OperationSchemaTest {
                 @OnResult(Gateway.class) void charged(GatewayOp.Charge call, dev.casty.Result<Integer> result) {}
             }
             """;
-        var module = SchemaModule.withoutDefaults(temp).release(source);
+        var module = new SchemaModule(temp).release(source);
 
         assertThat(module.compile(source).diagnostics()).isEmpty();
         assertThat(module.update(source.replace("long cents", "long amount")))

@@ -125,7 +125,7 @@ class OverloadsTest {
     @EnumSource
     void aStepAndAnEventHandlerMayFollowAnOverloadThatTakesAnOperation(Compiler compiler) {
         var result = compileWithoutProblems(compiler, """
-            @Saga(defaults = 3) @Keyed("refund") abstract class Refund {
+            @Saga @Keyed("refund") abstract class Refund {
                 Refund(String id) {}
                 void begin(WalletOp.Credit credit) {}
                 @Start void begin(Go go) {}
@@ -151,7 +151,7 @@ class OverloadsTest {
             @Actor final class Shop { @OnStart void on(ShopContext ctx) {} @On void on(Go go) {} @On void ping(Ping p) {} }
             abstract class Base { void on(WalletRef wallet) {} @dev.casty.annotation.On void on(Go go) {} }
             @Actor final class Desk extends Base { @On void ping(Ping ping) {} }
-            @Saga(defaults = 3) @Keyed("refund") abstract class Refund {
+            @Saga @Keyed("refund") abstract class Refund {
                 Refund(String id) {}
                 @Start void begin(Go go) {}
                 @Step void book() {}

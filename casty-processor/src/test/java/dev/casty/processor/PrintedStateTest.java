@@ -25,7 +25,7 @@ class PrintedStateTest {
             package p;
             import dev.casty.annotation.*;
             import java.util.*;
-            @Actor(defaults = 1) @Durable final class Cart {
+            @Actor @Durable final class Cart {
                 record Add() {}
                 Map<String, Integer> items = new HashMap<>();
                 final List<String> notes = new ArrayList<>();

@@ -34,6 +34,7 @@ class RenamedActorSchemaTest {
             shop.Cart needs ()
             shop.Cart takes shop.Cart$Expire: shop.Cart$Expire
             shop.Cart$Expire has version: long
+            shop.Cart:defaults version 3
             """);
     }
 

@@ -8,18 +8,16 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With version 3 of the defaults, a saga follows its declarations and not the bodies of its methods. */
+/** A saga follows its declarations and not the bodies of its methods. */
 class SagaContractTest {
-    private static final String V2 = "-Acasty.defaults=2";
-    private static final String V3 = "-Acasty.defaults=3";
-
-    private static final Pattern PROPERTY = Pattern.compile(
-            "(?<=Reach\\.)\\w+|(?<=\\.)(requests|with\\w*Service|withUndeclaredRequest|receivers|withTransaction|pointOfNoReturn|transactional)");
+    private static final Pattern PROPERTY =
+            Pattern.compile("(?<=\\.)(requests|with[A-Z]\\w*|pointOfNoReturn|transactional)");
 
     private static final String SALE = """
         @Saga(refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
@@ -48,7 +46,7 @@ class SagaContractTest {
     Path temp;
 
     private String properties(String members) {
-        var compiled = new SchemaModule(temp).compile(SALE.formatted(members), V3, UPDATE);
+        var compiled = new SchemaModule(temp).compile(SALE.formatted(members), UPDATE);
         assertThat(compiled.errors()).isEmpty();
         return PROPERTY.matcher(compiled.generated().getOrDefault("shop/SaleSaga.java", ""))
                 .results()
@@ -65,7 +63,7 @@ class SagaContractTest {
         "a:pointOfNoReturn:retired b c, b"
     })
     void aStepThatALaterFailureCouldLeaveBehindIsRejected(String steps, String rejected) {
-        assertThat(new SchemaModule(temp).check(saga(steps), V3, UPDATE))
+        assertThat(new SchemaModule(temp).check(saga(steps), UPDATE))
                 .singleElement()
                 .asString()
                 .contains("[CASTY-0777] " + rejected + " has", "undo = ", "pointOfNoReturn = true");
@@ -77,25 +75,25 @@ class SagaContractTest {
         "a:pointOfNoReturn:when=isBig b:pointOfNoReturn c d:optional go"
     })
     void otherStepsNeedNoUndoMethod(String steps) {
-        assertThat(new SchemaModule(temp).check(saga(steps), V3, UPDATE)).isEmpty();
+        assertThat(new SchemaModule(temp).check(saga(steps), UPDATE)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        @Step(undo = "nothing") void a(dev.casty.saga.StepId id) {}       | BOTH EXTERNAL requests
-        @Step(trustRefusal = true) void a(dev.casty.saga.StepId id) {}    | EXTERNAL pointOfNoReturn
-        @Step(optional = true) void a(SaleContext ctx) {}                 | BOTH
-        Route route; @Step void a() {}                                    | BOTH pointOfNoReturn
-        @Step void a(@Provided Gateway gateway) {}                        | BOTH pointOfNoReturn
-        @Step void a(@Provided Client client) {}                          | EXTERNAL pointOfNoReturn
-        @Step void a(@Provided dev.casty.ActorSystem system) {}           | BOTH pointOfNoReturn
-        @Step(undo = "nothing") void a(@Provided Client client) {}        | BOTH EXTERNAL withService
-        @Step(undo = "nothing") void a(@Provided Ledger ledger) {}        | BOTH EXTERNAL withService withAbstractService
-        @Step(undo = "nothing") void a(@Provided Facade facade) {}        | BOTH EXTERNAL withService withAbstractService
-        @Step(undo = "nothing") void a(@Provided Books books) {}          | BOTH BOTH withService withAbstractService
-        @Step void a(@Provided Client client) { client.pay(); }           | EXTERNAL withUndeclaredRequest pointOfNoReturn
-        @Step(pointOfNoReturn = true) void a(@Provided Client client) {}  | EXTERNAL requests pointOfNoReturn
-        @Step(pointOfNoReturn = true) void a(@Provided Till.Pay fee) {}   | EXTERNAL pointOfNoReturn
+        @Step(undo = "nothing") void a(dev.casty.saga.StepId id) {}       | requests
+        @Step(trustRefusal = true) void a(dev.casty.saga.StepId id) {}    | pointOfNoReturn
+        @Step(optional = true) void a(SaleContext ctx) {}                 | withActors
+        Route route; @Step void a() {}                                    | withActors pointOfNoReturn
+        @Step void a(@Provided Gateway gateway) {}                        | withActors pointOfNoReturn
+        @Step void a(@Provided Client client) {}                          | pointOfNoReturn
+        @Step void a(@Provided dev.casty.ActorSystem system) {}           | withActors pointOfNoReturn
+        @Step(undo = "nothing") void a(@Provided Client client) {}        | withService
+        @Step(undo = "nothing") void a(@Provided Ledger ledger) {}        | withService withAbstractService
+        @Step(undo = "nothing") void a(@Provided Facade facade) {}        | withService withAbstractService
+        @Step(undo = "nothing") void a(@Provided Books books) {}          | withActors withService withAbstractService
+        @Step void a(@Provided Client client) { client.pay(); }           | withUndeclaredRequest pointOfNoReturn
+        @Step(pointOfNoReturn = true) void a(@Provided Client client) {}  | requests pointOfNoReturn
+        @Step(pointOfNoReturn = true) void a(@Provided Till.Pay fee) {}   | pointOfNoReturn
         """)
     void declarationsDetermineTheGeneratedStep(String members, String expected) {
         assertThat(properties(members)).isEqualTo(expected);
@@ -111,16 +109,16 @@ class SagaContractTest {
             @Step void a() { %s }
             """;
 
-        assertThat(properties(members.formatted(body))).isEqualTo("EXTERNAL pointOfNoReturn");
+        assertThat(properties(members.formatted(body))).isEqualTo("pointOfNoReturn");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ''                                                   | order.cents()        | BOTH transactional
-        long execute() { return Bank.pay(); }                | order.execute()      | BOTH
-        public long cents() { return Bank.pay(); }           | order.cents()        | BOTH
-        Order { Bank.pay(); }                                | new Order(1).cents() | BOTH
-        public String toString() { return "" + Bank.pay(); } | "" + order           | BOTH
+        ''                                                   | order.cents()        | withActors transactional
+        long execute() { return Bank.pay(); }                | order.execute()      | withActors
+        public long cents() { return Bank.pay(); }           | order.cents()        | withActors
+        Order { Bank.pay(); }                                | new Order(1).cents() | withActors
+        public String toString() { return "" + Bank.pay(); } | "" + order           | withActors
         """)
     void aStepIsTransactionalOnlyIfItsRecordsHideNoCode(String code, String use, String expected) {
         var members = """
@@ -152,7 +150,7 @@ class SagaContractTest {
                         .replace("ONCE", "TillRef.of(ctx, 1).once(id.toString()).ask(new Till.Pay(1));")
                         .replace("CALL", "ctx.call(TillRef.of(ctx, 1), new Till.Pay(1));"));
 
-        assertThat(new SchemaModule(temp).remarks(source, V3, UPDATE))
+        assertThat(new SchemaModule(temp).remarks(source, UPDATE))
                 .filteredOn(each -> each.contains("[CASTY-0775]"))
                 .hasSize(warning.isEmpty() ? 0 : 1)
                 .allMatch(each -> each.contains(warning));
@@ -176,7 +174,7 @@ class SagaContractTest {
             void refund(%s) { %s }
             """.formatted(use, parameter, undo);
 
-        var remarks = new SchemaModule(temp).remarks(SALE.formatted(members), V3, UPDATE);
+        var remarks = new SchemaModule(temp).remarks(SALE.formatted(members), UPDATE);
 
         assertThat(String.join("", remarks).contains("makes a request to a service without a StepId"))
                 .isEqualTo(isReported);
@@ -185,7 +183,7 @@ class SagaContractTest {
     }
 
     @Test
-    void obsoleteWarningsAreNotReported() {
+    void asksAndDeclaredRequestsNeedNoWarning() {
         var source = SALE.formatted("""
             @Step(undo = "refund") void a(SaleContext ctx) {
                 for (int till = 0; till < 2; till++) TillRef.of(ctx, till).ask(new Till.Pay(1));
@@ -194,30 +192,28 @@ class SagaContractTest {
             @Step void b(SaleContext ctx, dev.casty.saga.StepId id, @Provided Bank bank) { refund(ctx); }
             """);
 
-        assertThat(new SchemaModule(temp).remarks(source, V2, UPDATE))
-                .filteredOn(each -> each.contains("[CASTY-0775]"))
-                .hasSize(2);
-        assertThat(new SchemaModule(temp).remarks(source, V3, UPDATE)).noneMatch(each -> each.contains("0775"));
+        assertThat(new SchemaModule(temp).remarks(source, UPDATE)).noneMatch(each -> each.contains("0775"));
     }
 
+    /** The file is that of {@code a b:undo c d} with other defaults, under which steps needed no declaration. */
     @ParameterizedTest
-    @CsvSource({"a b:undo c d, a:undo b:undo c:undo d", "a b:undo c d, a:pointOfNoReturn b:undo c d", "a, a"})
-    void anUpgradePassesTheSchemaGateAndADowngradeIsReported(String before, String after) {
-        var module = new SchemaModule(temp);
-        assertThat(module.check(saga(before), V2, UPDATE)).isEmpty();
+    @CsvSource({"a:undo b:undo c:undo d", "a:pointOfNoReturn b:undo c d"})
+    void aSagaWithUndeclaredStepsCanGetItsDeclarations(String declared) {
+        var module = new SchemaModule(temp).release(saga("a:undo b:undo c:undo d"));
+        Stream.of("runs a: step (undo)", "runs c: step (undo)", "UndoA", "UndoC", "(pointOfNoReturn)", ":defaults")
+                .forEach(module::deleteLines);
+        module.addLines("shop.JobSaga runs c: step (pointOfNoReturn)\n");
 
-        assertThat(module.check(saga(after), V3, UPDATE)).isEmpty();
-        assertThat(module.check(saga(after), V3)).isEmpty();
-        assertThat(module.remarks(saga(after), V2))
-                .anyMatch(each -> each.contains("[CASTY-0233]") && each.contains("written for version 3"));
+        assertThat(module.check(saga(declared), UPDATE, "--allow-warnings")).isEmpty();
+        assertThat(module.check(saga(declared))).isEmpty();
     }
 
     @Test
     void aChangedBodyOfASharedConditionStaysAnError() {
         var module = new SchemaModule(temp);
         var source = saga("a:undo:when=isHuge go b:when=isHuge");
-        assertThat(module.check(source, V3, UPDATE)).isEmpty();
+        assertThat(module.check(source, UPDATE)).isEmpty();
 
-        assertThat(module.check(source.replace("5000", "6000"), V3, UPDATE)).isNotEmpty();
+        assertThat(module.check(source.replace("5000", "6000"), UPDATE)).isNotEmpty();
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,7 +65,7 @@ class SagaOperationsTest {
         import java.time.Duration;
         import java.util.*;
         import java.util.function.*;
-        @Saga(defaults = VERSION, refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
+        @Saga(refusals = IllegalStateException.class) @Keyed("sale") abstract class Sale {
             record Begin() {}
             record Order(WalletRef payer, List<BigDecimal> prices) {}
             static final Duration LIMIT = Duration.ofDays(1);
@@ -87,7 +86,7 @@ class SagaOperationsTest {
         }
         """;
 
-    /** The reach and the body. {@code WITHDRAW} and {@code CREDIT} stand for an ask and a one-way send. */
+    /** How the body takes effect, and the body. {@code WITHDRAW} and {@code CREDIT} stand for an ask and a one-way send. */
     private static final List<String> STEPS = """
         EXTERNAL | wallet.WITHDRAW;
         EXTERNAL | this.wallet.WITHDRAW; house.WITHDRAW;
@@ -145,7 +144,15 @@ class SagaOperationsTest {
     @TempDir
     Path temp;
 
-    private record Result(String saga, List<String> warnings) {}
+    private record Result(String saga, List<String> warnings) {
+        List<String> transactionalSteps() {
+            var steps = saga.split("SagaStep\\.step\\(", -1);
+            return IntStream.range(0, STEPS.size())
+                    .filter(at -> steps[at + 1].contains(".transactional()"))
+                    .mapToObj(STEPS::get)
+                    .toList();
+        }
+    }
 
     @BeforeAll
     static void compileWithRecords(@TempDir Path folder) {
@@ -153,15 +160,10 @@ class SagaOperationsTest {
     }
 
     @Test
-    void theStepsWithRecordsCoverEachReachAndTheWarningsAboutAsksAndRefusals() {
-        assertThat(Pattern.compile("Reach\\.(EXTERNAL|ACTORS|BOTH)")
-                        .matcher(withRecords.saga())
-                        .results()
-                        .map(each -> each.group(1)))
-                .containsExactlyElementsOf(
-                        STEPS.stream().map(each -> column(each, 0)).toList());
-        assertThat(withRecords.saga()).contains(".transactional()", ".withTransaction()", ".receivers(");
-        assertThat(String.join("\n", withRecords.warnings())).contains("makes several asks", "Wallet can refuse");
+    void theStepsWithRecordsCoverTransactionalStepsAndTheWarningsAboutRefusals() {
+
+        assertThat(withRecords.transactionalSteps()).isNotEmpty().allMatch(each -> each.startsWith("ACTORS"));
+        assertThat(String.join("\n", withRecords.warnings())).contains("Wallet can refuse");
     }
 
     @Test
@@ -200,24 +202,11 @@ class SagaOperationsTest {
                 })
                 .toList();
 
-        assertThat(results.getFirst().saga()).isEqualTo(withRecords.saga());
+        // Only its source shows that a handwritten record hides no code.
+        assertThat(results.getFirst().transactionalSteps()).isNotEmpty().isSubsetOf(withRecords.transactionalSteps());
+        assertThat(results.getFirst().saga().replace(".transactional()", ""))
+                .isEqualTo(withRecords.saga().replace(".transactional()", ""));
         assertThat(results.getFirst().warnings()).isEqualTo(results.getLast().warnings());
-    }
-
-    @Test
-    void withDefaults3TheSameStepsAreTransactional() {
-        var steps = STEPS.stream().filter(each -> each.startsWith("ACTORS")).toList();
-
-        var results = Stream.of(Style.values())
-                .map(style -> {
-                    var folder = temp.resolve(style.name());
-                    var sources = Stream.concat(actors(style, folder).stream(), saga(style, folder, steps, 3).stream());
-                    return resultOf(compile(Compiler.JAVAC, sources.toList(), folder.resolve("out")));
-                })
-                .toList();
-
-        assertThat(results.getFirst().saga()).contains(".transactional()");
-        assertThat(results.getFirst()).isEqualTo(results.getLast());
     }
 
     private static void assertSameAsWithRecords(Compiled compiled) {
@@ -242,23 +231,16 @@ class SagaOperationsTest {
                 .files();
     }
 
-    /** From version 3 on, the reach no longer depends on a step's body. */
+    /** Each step also makes a delivery, so that an overlooked ask or send would make it transactional. */
     private static List<Path> saga(Style style, Path folder) {
-        return saga(style, folder, STEPS, 2);
-    }
-
-    private static List<Path> saga(Style style, Path folder, List<String> rows, int defaults) {
-        var steps = IntStream.range(0, rows.size())
+        var steps = IntStream.range(0, STEPS.size())
                 .mapToObj(at -> """
-                    @Step(undo = "undo#") void step#(SaleContext ctx, StepId id) { BODY }
+                    @Step(undo = "undo#") void step#(SaleContext ctx, StepId id) { ctx.deliverTo(house).send(FEE); BODY }
                     void undo#() {}
-                    """.replace("#", String.valueOf(at)).replace("BODY", column(rows.get(at), 1)))
+                    """.replace("#", String.valueOf(at)).replace("BODY", column(STEPS.get(at), 1)))
                 .collect(Collectors.joining());
         return new Sources(folder.resolve("src"))
-                .add(
-                        "shop/Sale.java",
-                        style.render(SAGA.replace("VERSION", String.valueOf(defaults))
-                                .replace("STEPS", steps)))
+                .add("shop/Sale.java", style.render(SAGA.replace("STEPS", steps)))
                 .files();
     }
 
@@ -266,7 +248,7 @@ class SagaOperationsTest {
         var classPath = Stream.of(Compiler.libraries(), List.of(out), List.of(libraries))
                 .flatMap(List::stream)
                 .toList();
-        var options = List.of("-Acasty.defaults=3", "-g", "--allow-warnings");
+        var options = List.of("-g", "--allow-warnings");
         var compiled = compiler.compile(sources, out, classPath, List.of(new CastyProcessor()), options);
         assertThat(compiled.crash()).isEmpty();
         assertThat(compiled.errors()).isEmpty();

@@ -60,20 +60,28 @@ class SagaSchemaTest {
                                 .formatted(elements, words.getFirst()));
     }
 
+    /** Like {@link #saga}, but a step has an undo method unless it is {@code bare} or a point of no return. */
+    private static String undoable(String steps) {
+        return saga(Stream.of(steps.split(" +"))
+                .map(each -> each.matches("go|.*:(undo|bare|pointOfNoReturn).*") ? each : each + ":undo")
+                .map(each -> each.replace(":bare", ""))
+                .collect(Collectors.joining(" ")));
+    }
+
     /** Accepts all releases but the last, and returns the errors of that one. */
     private List<String> deploy(String releases) {
         var module = new SchemaModule(temp);
         var all = List.of(releases.split(" *-> *"));
-        all.subList(0, all.size() - 1).forEach(each -> module.release(saga(each)));
-        return module.update(saga(all.getLast()));
+        all.subList(0, all.size() - 1).forEach(each -> module.release(undoable(each)));
+        return module.update(undoable(all.getLast()));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a:undo go -> a go                                     | 0774] the step a has lost its undo method
-        a:undo go -> a:by=b b:undo go                         | 0774] the step a has lost its undo method
-        a:undo b -> a:undo b:optional                         | 0774] the step b is no longer a point of no return
-        a:pointOfNoReturn go -> a go                          | 0774] the step a is no longer a point of no return
+        go a -> go a:bare                                     | 0774] the step a has lost its undo method
+        a go -> a:by=b:bare b go                              | 0774] the step a has lost its undo method
+        a b:bare -> a b:bare:optional                         | 0774] the step b is no longer a point of no return
+        a:pointOfNoReturn -> a:bare:optional                  | 0774] the step a is no longer a point of no return
         a go -> go a                                          | restore a as and where it was
         go a -> b go a:retired                                | 0776] the step a is retired and b is new
         a go -> a:retired go -> a:retired go b                | 0776] the step a is retired and b is new
@@ -99,7 +107,7 @@ class SagaSchemaTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        a:undo b -> a:undo=reverse b:pointOfNoReturn -> a:undo b:undo
+        a b:bare -> a:undo=reverse b:pointOfNoReturn -> a b
         a go -> a:by=- go b -> a:by=- go b c d
         a go -> a go b:by=a -> a:by=b go b -> a:by=b go b:by=c c
         a:when=isLarge b:when=isLarge -> a:when=isBig b:when=isBig -> a:when=isHuge b:when=ranA
@@ -112,7 +120,7 @@ class SagaSchemaTest {
 
     @Test
     void editingASharedConditionIsAnErrorUntilItsLineIsDeleted() {
-        var before = saga("a:when=isLarge go b:when=isLarge");
+        var before = undoable("a:when=isLarge go b:when=isLarge");
         var after = before.replace("LARGE = 500", "LARGE = 900");
         var module = new SchemaModule(temp).release(before);
 
@@ -124,25 +132,25 @@ class SagaSchemaTest {
     @ParameterizedTest
     @CsvSource({"go, a go b", "a go b, a:retired go b:retired", "go, a:retired go b:retired"})
     void theSuggestedLineAcceptsAChangeToIndependentSteps(String before, String after) throws IOException {
-        var module = new SchemaModule(temp).release(saga(before));
-        var line = module.check(saga(after))
+        var module = new SchemaModule(temp).release(undoable(before));
+        var line = module.check(undoable(after))
                 .getFirst()
                 .replaceFirst("(?s).*add this line to casty.schema: (.*?)\n.*", "$1");
 
         Files.writeString(temp.resolve("casty.schema"), module.text() + line);
 
-        assertThat(module.update(saga(after))).isEmpty();
+        assertThat(module.update(undoable(after))).isEmpty();
     }
 
     @Test
     void aFileWithoutTraitsAcceptsTheUnchangedSagaAndStillProtectsItsUndoMethods() {
-        var steps = "a:undo b:retired c:retired d:when=isLarge e:when=isLarge";
-        var module = new SchemaModule(temp).release(saga(steps));
+        var steps = "b:retired c:retired d:when=isLarge e:when=isLarge a";
+        var module = new SchemaModule(temp).release(undoable(steps));
         assertThat(module.text()).doesNotContain("Resolve");
         module.deleteLines("step (");
 
-        assertThat(module.check(saga(steps))).isEmpty();
-        assertThat(module.check(saga(steps.replace(":undo", ""))))
+        assertThat(module.check(undoable(steps))).isEmpty();
+        assertThat(module.check(undoable(steps + ":bare")))
                 .singleElement()
                 .asString()
                 .contains("a has lost its undo method");
@@ -150,15 +158,16 @@ class SagaSchemaTest {
 
     @Test
     void aReplacedStepCanBeDeletedWithTheLinesThatMentionIt() {
-        var module = new SchemaModule(temp).release(saga("old:undo go")).release(saga("old:undo:by=b go b:undo"));
+        var module =
+                new SchemaModule(temp).release(undoable("old:undo go")).release(undoable("old:undo:by=b go b:undo"));
         List.of(" old", "Old").forEach(module::deleteLines);
 
-        assertThat(module.update(saga("go b:undo"))).isEmpty();
+        assertThat(module.update(undoable("go b:undo"))).isEmpty();
     }
 
     @Test
     void aNewTraitMustBeRecorded() {
-        assertThat(new SchemaModule(temp).release(saga("a go")).check(saga("a:retired go")))
+        assertThat(new SchemaModule(temp).release(undoable("a go")).check(undoable("a:retired go")))
                 .singleElement()
                 .asString()
                 .contains("new: shop.JobSaga runs a: step (retired)");
@@ -166,9 +175,9 @@ class SagaSchemaTest {
 
     @Test
     void aNewActorIsNotMistakenForARenamedSaga() {
-        var module = new SchemaModule(temp).release(saga("a"));
+        var module = new SchemaModule(temp).release(undoable("a"));
 
-        assertThat(module.update(saga("a") + SchemaModule.cart("", "int count;")))
+        assertThat(module.update(undoable("a") + SchemaModule.cart("", "int count;")))
                 .isEmpty();
     }
 }

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the actor, the diagram and the warnings that the processor produces for a saga. */
 @Slow
 class SagaTest {
-    private static final String PAY = "@Step void pay(StepId id) {}";
 
     @TempDir
     Path temp;
@@ -82,8 +81,7 @@ class SagaTest {
         assertThat(actor)
                 .contains(
                         "SagaStatus progress() { return SagaProgress.statusOf(sagaProgress); }",
-                        "sagaUsesStepIds() { return false; }",
-                        ".undoReach(SagaStep.Reach.NONE)");
+                        "sagaUsesStepIds() { return false; }");
     }
 
     @Test
@@ -101,8 +99,9 @@ class SagaTest {
 
     @Test
     void theDiagramShowsThatAFailurePastThePointOfNoReturnWaitsForAnOperator() {
-        var compiled =
-                compile("@Step(undo = \"back\") void hold() {} @Step void pay(StepId id) {} @Step void mail() {}");
+        var compiled = compile(
+                "@Step(undo = \"back\") void hold() {} @Step(pointOfNoReturn = true) void pay(StepId id) {} @Step void"
+                        + " mail() {}");
 
         assertThat(String.join("\n", messages(compiled)))
                 .contains(
@@ -155,24 +154,5 @@ class SagaTest {
                 .filteredOn(each -> each.contains("CASTY-"))
                 .hasSize(warnings)
                 .allMatch(each -> each.contains("pay runs a transaction"));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        1 | PAY @Step void mail(StepId id) {}
-        1 | PAY @Await(timeout = "1d") void signed(String name) {}
-        1 | PAY @Step(pointOfNoReturn = true) void ship(StepId id) {} @Step void mail(StepId id) {}
-        0 | PAY @Step void note() {} @Step(optional = true) void mail(StepId id) {}
-        0 | @Step(pointOfNoReturn = true) void ship() {} PAY @Step void mail(StepId id) {}
-        0 | @SuppressWarnings("CASTY-0775") PAY @Step void mail(StepId id) {}
-        """)
-    void aStepWhoseEffectWouldOutliveALaterFailureGetsAWarning(int warnings, String steps) {
-        var compiled = compile(steps.replace("PAY", PAY));
-
-        assertThat(messages(compiled))
-                .noneMatch(each -> each.contains("cannot find"))
-                .filteredOn(each -> each.contains("CASTY-0775"))
-                .hasSize(warnings)
-                .allMatch(each -> each.contains("pay has no undo method"));
     }
 }

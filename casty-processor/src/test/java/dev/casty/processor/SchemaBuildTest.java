@@ -52,10 +52,8 @@ class SchemaBuildTest {
     }
 
     private List<String> compile(Processor processor, Sources sources, String... options) {
-        var all = new ArrayList<>(List.of("-Acasty.defaults=1"));
-        all.addAll(List.of(options));
         var compiled = Compiler.JAVAC.compile(
-                sources.files(), module.resolve("out"), Compiler.libraries(), List.of(processor), all);
+                sources.files(), module.resolve("out"), Compiler.libraries(), List.of(processor), List.of(options));
         assertThat(compiled.crash()).isEmpty();
         return compiled.diagnostics().stream()
                 .map(each -> each.getKind() + ": " + each.getMessage(Locale.ROOT))
@@ -81,27 +79,27 @@ class SchemaBuildTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"src, WARNING", "src/main/java, ERROR"})
-    void anEmptyFileThatEarlierReleasesOverlookedOnlyCausesAWarning(String root, String kind) {
+    @CsvSource({"src", "src/main/java"})
+    void anEmptyFileIsAnErrorInAnyLayout(String root) {
         assertThat(compile(till(root), "-proc:only"))
                 .filteredOn(each -> each.contains("[CASTY-0223]"))
                 .singleElement()
                 .asString()
-                .startsWith(kind);
+                .startsWith("ERROR");
     }
 
     @Test
     void theFileIsFoundFromTheOutputIfTheCompilerHidesItsSources() {
         assertThat(compile(WrappedProcessor.withoutSources(new CastyProcessor()), till("src"), UPDATE))
                 .anyMatch(
-                        each -> each.matches("NOTE: casty.schema has 4 new lines.*revert the file if the build fails"));
+                        each -> each.matches("NOTE: casty.schema has 5 new lines.*revert the file if the build fails"));
     }
 
     @Test
     void sourcesOutsideTheModuleAreCheckedWithWarnings(@TempDir Path parent) throws IOException {
         Files.createFile(parent.resolve("pom.xml"));
         var first = new Sources(parent.resolve("src")).add("test/Till.java", TILL);
-        assertThat(compile(first, UPDATE)).containsExactly("NOTE: casty.schema has 4 new lines");
+        assertThat(compile(first, UPDATE)).containsExactly("NOTE: casty.schema has 5 new lines");
 
         var changed =
                 new Sources(parent.resolve("src")).add("test/Till.java", TILL.replace("int coins", "String coins"));
@@ -142,31 +140,26 @@ class SchemaBuildTest {
         assertThat(file).doesNotExist();
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, NOTE", "2, WARNING"})
-    void aDurableActorWithoutAFileIsReported(int defaults, String kind) throws IOException {
+    @Test
+    void aDurableActorWithoutAFileGetsOnlyANote() throws IOException {
         Files.delete(file);
 
-        assertThat(compile(till("src/main/java"), "-proc:only", "-Acasty.defaults=" + defaults))
-                .anyMatch(each -> each.startsWith(kind + ": [CASTY-0224]") && each.contains(file + " doesn't exist"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, NOTE", "2, WARNING"})
-    void theDeletionOfADurableActorIsReported(int defaults, String kind) throws IOException {
-        compile(till("src"), UPDATE);
-        assertThat(compile(till("src"), "-Acasty.defaults=" + defaults)).isEmpty();
-        Files.writeString(file, "test.Safe keeps gold: int\n", StandardOpenOption.APPEND);
-
-        assertThat(compile(till("src"), "-Acasty.defaults=" + defaults))
-                .anyMatch(
-                        each -> each.startsWith(kind + ": [CASTY-0222] the durable actor test.Safe no longer exists"));
+        assertThat(compile(till("src/main/java"), "-proc:only"))
+                .singleElement()
+                .asString()
+                .startsWith("NOTE: [CASTY-0224]")
+                .contains(file + " doesn't exist");
     }
 
     @Test
-    void anUnknownVersionOfTheDefaultsIsAnError() {
-        assertThat(compile(till("src"), "-Acasty.defaults=4"))
-                .contains("ERROR: -Acasty.defaults must be a version from 1 to 3, but was 4");
+    void theDeletionOfADurableActorIsReported() throws IOException {
+        compile(till("src"), UPDATE);
+        assertThat(compile(till("src"))).isEmpty();
+        Files.writeString(file, "test.Safe keeps gold: int\n", StandardOpenOption.APPEND);
+
+        assertThat(compile(till("src")))
+                .anyMatch(
+                        each -> each.startsWith("WARNING: [CASTY-0222] the durable actor test.Safe no longer exists"));
     }
 
     @Test
@@ -202,7 +195,7 @@ class SchemaBuildTest {
         var sources = till("src");
         var broken = till("src").add("Other.java", "class Other { int count() { return \"\"; } }");
 
-        assertThat(runEclipseCompiler(broken)).contains("Type mismatch", "has 4 new lines");
+        assertThat(runEclipseCompiler(broken)).contains("Type mismatch", "has 5 new lines");
         assertThat(file).isEmptyFile();
 
         runEclipseCompiler(sources);
@@ -212,7 +205,7 @@ class SchemaBuildTest {
     private String runEclipseCompiler(Sources sources) throws Exception {
         var classPath = System.getProperty("java.class.path");
         var out = Files.createDirectories(module.resolve("out")).toString();
-        var arguments = new ArrayList<>(List.of("-21", "-d", out, "-s", out, "-cp", classPath, UPDATE));
+        var arguments = new ArrayList<>(List.of("-25", "-d", out, "-s", out, "-cp", classPath, UPDATE));
         arguments.addAll(List.of("-processor", CastyProcessor.class.getName()));
         sources.files().forEach(each -> arguments.add(each.toString()));
         return Jvm.of(classPath, "org.eclipse.jdt.internal.compiler.batch.Main")
@@ -227,6 +220,6 @@ class SchemaBuildTest {
                 .add("test/User.java", "package test; class User extends Base { TillRef till; }")
                 .add("test/Base.java", "package test; class Base {}");
 
-        assertThat(compile(sources, UPDATE)).containsExactly("NOTE: casty.schema has 4 new lines");
+        assertThat(compile(sources, UPDATE)).containsExactly("NOTE: casty.schema has 5 new lines");
     }
 }

@@ -45,6 +45,7 @@ class SchemaGateTest {
         shop.Cart takes shop.Cart$Add: shop.Cart$Add
         shop.Cart$Add has sku: String
         shop.Cart$Line has quantity: int
+        shop.Cart:defaults version 3
         """;
 
     private static final String TILL_LINES = """
@@ -52,6 +53,7 @@ class SchemaGateTest {
         shop.Till needs ()
         shop.Till takes shop.Till$Pay: shop.Till$Pay
         shop.Till$Pay has amount: int
+        shop.Till:defaults version 3
         """;
 
     /** With this class on the class path, the data that nodes exchange is checked too. */
@@ -127,7 +129,8 @@ class SchemaGateTest {
         assertThat(compile(Compiler.JAVAC, wider, update())).isEmpty();
 
         assertThat(String.join("\n", facts(file())) + "\n")
-                .isEqualTo(CART_LINES + "shop.Cart$Line has weight: long\n" + TILL_LINES);
+                .isEqualTo(CART_LINES.replace("quantity: int\n", "quantity: int\nshop.Cart$Line has weight: long\n")
+                        + TILL_LINES);
     }
 
     @Test
@@ -147,7 +150,8 @@ class SchemaGateTest {
     @Test
     void aRemovedFieldKeepsItsRecordedType() throws IOException {
         Files.writeString(file(), CART_LINES + "shop.Cart keeps owner: String\n");
-        assertThat(compile(Compiler.JAVAC, source("shop/Cart.java", CART), check()))
+        var dropped = CART.replace("@Durable", "@Durable @Dropped(\"owner\")");
+        assertThat(compile(Compiler.JAVAC, source("shop/Cart.java", dropped), check()))
                 .isEmpty();
 
         var other = CART.replace("record Line", "int owner; record Line");
@@ -166,7 +170,7 @@ class SchemaGateTest {
                 .asString()
                 .contains("[CASTY-0223] casty.schema does not list Cart yet");
         assertThat(compile(Compiler.JAVAC, main, "-Acasty.schema.update")).isEmpty();
-        assertThat(facts(file())).hasSize(5);
+        assertThat(facts(file())).hasSize(6);
 
         assertThat(compile(Compiler.JAVAC, source("test/java/shop/Till.java", TILL)))
                 .isEmpty();

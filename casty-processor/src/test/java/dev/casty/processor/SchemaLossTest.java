@@ -115,7 +115,10 @@ class SchemaLossTest {
         assertThat(module.update(change.refused())).singleElement().asString().contains(change.message());
         assertThat(module.text()).isEqualTo(baseline);
 
-        assertThat(module.release(change.accepted()).check(change.accepted())).isEmpty();
+        // The lines of a dropped actor cause a warning until they are deleted.
+        assertThat(module.check(change.accepted(), SchemaModule.UPDATE, "--allow-warnings"))
+                .isEmpty();
+        assertThat(module.check(change.accepted(), "--allow-warnings")).isEmpty();
     }
 
     @Test
@@ -135,39 +138,24 @@ class SchemaLossTest {
     }
 
     @Test
-    void aFileInTheFirstFormatToleratesOldRemovals() {
+    void aFileWithoutTheFormatLineIsCheckedInTheSameWay() {
         var module = new SchemaModule(temp).release(cart("", "int count; int old;"));
-        var removed = cart("", "int count;");
-        assertThat(module.check(removed)).singleElement().asString().contains("[CASTY-0225]");
-
         module.deleteLines("# format");
+        var removed = cart("", "int count;");
 
-        assertThat(module.check(removed)).isEmpty();
-        assertThat(module.update(cart("", "int count; int renamed;")))
-                .singleElement()
-                .asString()
-                .contains("[CASTY-0225]");
-        assertThat(module.check(cart("", "")))
-                .singleElement()
-                .asString()
-                .contains(
-                        "casty.schema does not record yet that Cart has no persisted fields",
-                        "its stored values would be lost: shop.Cart keeps count: int",
-                        "its stored values would be lost: shop.Cart keeps old: int");
+        assertThat(module.check(removed)).singleElement().asString().contains("[CASTY-0225]");
+        assertThat(module.update(removed)).singleElement().asString().contains("[CASTY-0225]");
+        assertThat(module.update(cart("@Dropped(\"old\")", "int count;"))).isEmpty();
+        assertThat(module.text()).containsOnlyOnce("# format: 2");
     }
 
     @Test
-    void anUpdateAcceptsTheRemovalsInAFileOfTheFirstFormatButNoLaterOnes() {
+    void aWaiverAcceptsItsRemovalButNoOther() {
         var module =
                 new SchemaModule(temp).release(cart("", "record Line(int a, int b) {} Line line; int count; int old;"));
-        module.deleteLines("# format");
+        module.addLines("shop.Cart waives old: Dropped\nshop.Cart$Line waives b: Dropped\n");
         var removed = "record Line(int a) {} Line line; int count;";
 
-        assertThat(module.remarks(cart("", removed), SchemaModule.UPDATE))
-                .filteredOn(each -> each.startsWith("WARNING: CASTY-0225 is tolerated"))
-                .hasSize(2);
-
-        assertThat(module.text()).contains("# format: 2", "shop.Cart waives old: Dropped", "$Line waives b: Dropped");
         assertThat(module.remarks(cart("", removed))).isEmpty();
         assertThat(module.update(cart("", removed.replace("int count;", ""))))
                 .singleElement()

@@ -55,6 +55,7 @@ class SchemaMigrationTest {
             shop.Cart version 2
             shop.Cart$Line has currency: String
             shop.Cart$Line has price: long
+            shop.Cart:defaults version 3
             shop.Ping has nothing
             """);
         assertThat(module.check(SECOND)).isEmpty();

@@ -10,7 +10,7 @@ import java.util.Locale;
 import javax.tools.Diagnostic.Kind;
 
 /** A module with a schema file, whose single source file a test rewrites from release to release. */
-record SchemaModule(Path folder, boolean isClustered, List<String> moduleOptions) {
+record SchemaModule(Path folder, boolean isClustered) {
     static final String UPDATE = "-Acasty.schema.update=true";
 
     private static final String HEAD = """
@@ -25,17 +25,12 @@ record SchemaModule(Path folder, boolean isClustered, List<String> moduleOptions
     }
 
     SchemaModule(Path folder) {
-        this(folder, false, List.of("-Acasty.defaults=1"));
-    }
-
-    /** Returns an empty module whose build doesn't select a version of the defaults. */
-    static SchemaModule withoutDefaults(Path folder) {
-        return new SchemaModule(folder, false, List.of());
+        this(folder, false);
     }
 
     /** Returns an empty module that has the class by which the processor detects {@code casty-cluster}. */
     SchemaModule clustered() {
-        return new SchemaModule(folder, true, moduleOptions);
+        return new SchemaModule(folder, true);
     }
 
     /** Returns the source of a durable actor {@code Cart}. */
@@ -62,7 +57,6 @@ record SchemaModule(Path folder, boolean isClustered, List<String> moduleOptions
 
     Compiled compile(String source, String... options) {
         var all = new ArrayList<>(List.of("-proc:only", "-Xlint:-auxiliaryclass"));
-        all.addAll(moduleOptions);
         all.addAll(List.of(options));
         var sources = new Sources(folder.resolve("src/main/java")).add("shop/Cart.java", HEAD + source);
         if (isClustered) {
@@ -101,6 +95,10 @@ record SchemaModule(Path folder, boolean isClustered, List<String> moduleOptions
                         text().lines()
                                 .filter(each -> !each.contains(containing))
                                 .toList()));
+    }
+
+    void addLines(String lines) {
+        write(folder, text().stripTrailing() + "\n" + lines);
     }
 
     private static void write(Path folder, String text) {

@@ -39,27 +39,16 @@ class UnmigratedMessageTest {
     }
 
     @Test
-    void theUpdateOptionWarnsAndRecordsTheMigration() {
-        var module = new SchemaModule(temp).release(FIRST);
-
-        assertThat(module.remarks(second("", CREDIT), SchemaModule.UPDATE))
-                .anyMatch(each ->
-                        each.contains("WARNING: [CASTY-0230]") && each.contains("version 3 of the defaults rejects"));
-
-        assertThat(module.text()).contains("version 2");
-    }
-
-    @Test
-    void version3RejectsTheUpdateUntilTheOldMessagesAreListed() {
+    void anUpdateIsRejectedUntilTheOldMessagesAreListed() {
         var module = new SchemaModule(temp).release(FIRST);
         var before = module.text();
 
-        assertThat(module.check(second("", CREDIT), SchemaModule.UPDATE, "-Acasty.defaults=3"))
+        assertThat(module.check(second("", CREDIT), SchemaModule.UPDATE))
                 .singleElement()
                 .asString()
                 .contains("[CASTY-0230]");
         assertThat(module.text()).isEqualTo(before);
-        assertThat(module.check(second("Credit.class", CREDIT), SchemaModule.UPDATE, "-Acasty.defaults=3"))
+        assertThat(module.check(second("Credit.class", CREDIT), SchemaModule.UPDATE))
                 .isEmpty();
     }
 

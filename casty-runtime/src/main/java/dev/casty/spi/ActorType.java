@@ -79,25 +79,6 @@ public abstract class ActorType<A, R extends ActorRef> {
         return standsFor().codecs().isRefusal(thrown.getClass());
     }
 
-    /** Returns the version of the defaults with which the class was compiled. */
-    public int defaults() {
-        return 1;
-    }
-
-    /**
-     * Returns whether the class is durable, and has version 1 of the defaults because neither its annotation nor the
-     * compiler option selected one. The result is false if an older annotation processor, which doesn't record that,
-     * has compiled the class.
-     */
-    public boolean hasImplicitDefaults() {
-        return false;
-    }
-
-    /** Returns whether the class is durable, and has version 2 of the defaults or a later one. */
-    public final boolean hasLosslessDefaults() {
-        return durable() && defaults() >= 2;
-    }
-
     /**
      * Returns whether an instance of a durable actor may hold state that is derived from its persisted fields, so that
      * restoring those fields is not enough for a rollback.

@@ -27,6 +27,7 @@ public final class GeneratedCode {
     /** Returns the error message for generated classes that have another version. */
     public static String describeMismatch(List<String> classes) {
         return "generated code of another version of Casty can't run: recompile " + String.join(", ", classes)
-                + " from the annotated sources, in a clean build whose casty-processor has the version of casty-runtime";
+                + " from the annotated sources, in a clean build whose casty-processor has the version of"
+                + " casty-runtime";
     }
 }

@@ -1,7 +1,6 @@
 package dev.casty.spi;
 
 import dev.casty.saga.StepId;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -28,33 +27,14 @@ public final class SagaStep {
     private boolean hasService;
     private boolean hasAbstractService;
     private boolean isTransactional;
-    private boolean runsTransaction;
+    private boolean reachesActors;
     private String replacement = "";
-    private Reach reach = Reach.EXTERNAL;
-    private Reach undoReach = Reach.ACTORS;
-    private @Nullable List<Class<?>> receivers;
 
     /** The annotation of the step's method. */
     public enum Kind {
         STEP,
         AWAIT,
         SLEEP
-    }
-
-    /** The ways in which a step can take effect. */
-    public enum Reach {
-        /** It only changes the saga's fields. */
-        NONE,
-        /** Only through calls and deliveries, which are committed with the step or not at all. */
-        ACTORS,
-        /** Only through work that no rollback reaches, such as a request to a service or a blocking ask. */
-        EXTERNAL,
-        BOTH;
-
-        /** Returns whether an attempt can take effect without being committed. */
-        public boolean isExternal() {
-            return this == EXTERNAL || this == BOTH;
-        }
     }
 
     /** Calls a method of the user's class. */
@@ -127,14 +107,14 @@ public final class SagaStep {
         return this;
     }
 
-    public SagaStep reach(Reach ways) {
-        reach = ways;
+    /** Marks a step from whose parameters or fields actors can be reached. Any step may have an external effect too. */
+    public SagaStep withActors() {
+        reachesActors = true;
         return this;
     }
 
-    public SagaStep undoReach(Reach ways) {
-        undoReach = ways;
-        return this;
+    public boolean reachesActors() {
+        return reachesActors;
     }
 
     /** Marks a step of which the compiler has proved that it has no effect without its own commit. */
@@ -145,16 +125,6 @@ public final class SagaStep {
 
     public boolean isTransactional() {
         return isTransactional;
-    }
-
-    /** Marks a step that is known to run a transaction. Otherwise the saga learns that from an attempt. */
-    public SagaStep withTransaction() {
-        runsTransaction = true;
-        return this;
-    }
-
-    public boolean runsTransaction() {
-        return runsTransaction;
     }
 
     /** Marks a step whose use of a service is a request with an effect, rather than a lookup. */
@@ -195,21 +165,6 @@ public final class SagaStep {
 
     public boolean hasAbstractService() {
         return hasAbstractService;
-    }
-
-    /** Sets the classes of all refs to which the step sends calls or deliveries. */
-    public SagaStep receivers(Class<?>... refs) {
-        receivers = List.of(refs);
-        return this;
-    }
-
-    public boolean hasKnownReceivers() {
-        return receivers != null;
-    }
-
-    /** Returns whether the step may send messages to a ref of this class. */
-    public boolean maySendTo(Class<?> ref) {
-        return (reach == Reach.ACTORS || reach == Reach.BOTH) && (receivers == null || receivers.contains(ref));
     }
 
     public String name() {
@@ -259,13 +214,5 @@ public final class SagaStep {
 
     public String replacement() {
         return replacement;
-    }
-
-    public Reach reach() {
-        return reach;
-    }
-
-    public Reach undoReach() {
-        return undoReach;
     }
 }

@@ -61,7 +61,7 @@ public record RefCall(TreePath tree, Form form, TreePath ref, Optional<Operation
         };
     }
 
-    /** {@code once} and {@code within} count only with operations, so that older programs get no new warning. */
+    /** {@code once} and {@code within} count only for an actor with operations. */
     private static Optional<RefCall> ofMessage(ClassIndex index, TreePath tree, TreePath receiver) {
         return Optional.ofNullable(MESSAGE_METHODS.get(Syntax.methodName(tree)))
                 .filter(any -> index.hasType(receiver, Names.REF)

@@ -61,7 +61,7 @@ final class ActorRenameCheck {
     }
 
     /** Returns the advice to keep the old name, if there is a predecessor. */
-    Optional<String> advice() {
+    private Optional<String> advice() {
         return names.stream()
                 .findFirst()
                 .map(first ->

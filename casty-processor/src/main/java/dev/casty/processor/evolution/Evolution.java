@@ -32,7 +32,7 @@ public record Evolution(
         boolean isClustered,
         DeclarationLookup declarations,
         String file) {
-    String subject() {
+    public String subject() {
         return ActorFacts.subject(actor);
     }
 

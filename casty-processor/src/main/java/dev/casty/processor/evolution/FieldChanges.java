@@ -13,7 +13,6 @@ import dev.casty.processor.schema.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Compares the fields of an actor, or the components of a record or behavior, with their stored counterparts, and
@@ -79,7 +78,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     }
 
     /** Returns the advice to keep the old name, if a new part could hold the values of a lost one. */
-    Optional<String> renameAdvice(Fact added) {
+    private Optional<String> renameAdvice(Fact added) {
         var candidates = names(lost().stream()
                 .filter(each -> new TypeComparison(evolution).areReadable(each.type(), added.type()))
                 .toList());
@@ -90,14 +89,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     }
 
     // shop.Cart waives note: Dropped
-    /** Returns the lines that stand in for the missing annotations. */
-    List<Fact> waivers() {
-        return Stream.concat(
-                        lost().stream().map(each -> waiver(DROPPED, each.name())),
-                        withoutDefault().stream().map(each -> waiver(DEFAULTED, each.name())))
-                .toList();
-    }
-
+    /** Returns the line that stands in for an annotation. */
     private Fact waiver(String annotation, String name) {
         return new Fact(written, Verb.WAIVES, name, annotation);
     }

@@ -2,7 +2,6 @@ package dev.casty.processor.evolution;
 
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.schema.Fact;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,15 +10,12 @@ import java.util.stream.Stream;
  *
  * @param incompatibilities changes that make existing data unreadable
  * @param risks changes that lose values or may keep the actor from starting, and that the source doesn't acknowledge
- * @param waivers the lines that would accept the risks of removed and added parts
  * @param omissions what the file doesn't list yet
  */
-public record Findings(
-        List<Violation> incompatibilities, List<Violation> risks, List<Fact> waivers, List<Violation> omissions) {
+public record Findings(List<Violation> incompatibilities, List<Violation> risks, List<Violation> omissions) {
     public Findings {
         incompatibilities = List.copyOf(incompatibilities);
         risks = List.copyOf(risks);
-        waivers = List.copyOf(waivers);
         omissions = List.copyOf(omissions);
     }
 

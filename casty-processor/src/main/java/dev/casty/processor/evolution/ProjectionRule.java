@@ -26,7 +26,7 @@ public record ProjectionRule(
         return Stream.concat(renamed().stream(), removedEmitter().stream()).toList();
     }
 
-    /** Returns whether the file lists the projection. Files of earlier releases list none. */
+    /** Returns whether the file lists the projection. A valid file need not. */
     public boolean isRecorded() {
         return recorded.hasSubject(subject());
     }

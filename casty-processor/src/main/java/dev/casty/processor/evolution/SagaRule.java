@@ -105,9 +105,8 @@ record SagaRule(Evolution evolution, SagaHistory history) {
     }
 
     private Optional<Violation> checkPoint(Step step) {
-        boolean isProtected = SagaModel.isFinal(history.steps(), step)
-                || history.before(step).stream()
-                        .anyMatch(each -> each.isAlwaysRun() && SagaModel.isFinal(history.steps(), each));
+        boolean isProtected =
+                step.isFinal() || history.before(step).stream().anyMatch(each -> each.isAlwaysRun() && each.isFinal());
         return Optional.of(history.recorded(step).having(StepFacts.POINT_OF_NO_RETURN))
                 .filter(lines -> !lines.isEmpty() && !isProtected)
                 .map(lines -> history.violation(Code.STRANDED_SAGA, step, "is no longer a point of no return", lines)

@@ -17,15 +17,15 @@ public final class SchemaRules {
     public static Findings check(Evolution original, boolean mayBeShared) {
         var downgrade = MigrationRule.downgrade(original);
         if (downgrade.isPresent()) {
-            return new Findings(List.of(downgrade.get()), List.of(), List.of(), List.of());
+            return new Findings(List.of(downgrade.get()), List.of(), List.of());
         }
         var stranded = SagaRule.check(original);
         if (!stranded.isEmpty()) {
-            return new Findings(stranded, List.of(), List.of(), List.of());
+            return new Findings(stranded, List.of(), List.of());
         }
         var changedKeys = StableKeyRule.check(original);
         if (!changedKeys.isEmpty()) {
-            return new Findings(changedKeys, List.of(), List.of(), List.of());
+            return new Findings(changedKeys, List.of(), List.of());
         }
         var known = original.versions().advancedTo(original.actor().stateVersion());
         var evolution = original.with(known, original.current(), original.file());
@@ -45,23 +45,11 @@ public final class SchemaRules {
         }
         types.finish(incompatibilities, risks);
         new MigrationRule(evolution, incompatibilities, risks).check();
-        var predecessors = new ActorRenameCheck(evolution, mayBeShared);
-        predecessors.check().ifPresent(risks::add);
+        new ActorRenameCheck(evolution, mayBeShared).check().ifPresent(risks::add);
         var required = evolution.with(
                 known, ActorFacts.required(original.actor(), original.isClustered(), known), original.file());
         return new Findings(
-                incompatibilities,
-                risks,
-                types.waivers(),
-                new UpToDateRule(required, predecessors).check().toList());
-    }
-
-    /** Returns whether no risk remains once the file has the waivers. */
-    public static boolean areRisksWaivable(Evolution evolution, Findings findings, boolean mayBeShared) {
-        var waived = evolution.recorded().with(findings.waivers());
-        return check(evolution.with(waived, evolution.current(), evolution.file()), mayBeShared)
-                .risks()
-                .isEmpty();
+                incompatibilities, risks, new UpToDateRule(required).check().toList());
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */

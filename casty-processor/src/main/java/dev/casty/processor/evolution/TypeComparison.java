@@ -25,7 +25,6 @@ final class TypeComparison {
 
     private final List<Violation> found = new ArrayList<>();
     private final List<Violation> risks = new ArrayList<>();
-    private final List<Fact> waivers = new ArrayList<>();
     private final Set<Pair> seen = new HashSet<>();
     private final Queue<Pair> pending = new ArrayDeque<>();
 
@@ -98,12 +97,6 @@ final class TypeComparison {
     /** Records the removed and added parts that the source must acknowledge. */
     void checkRisks(FieldChanges changes) {
         changes.checkLosses(migration).or(changes::checkDefaults).ifPresent(risks::add);
-        waivers.addAll(changes.waivers());
-    }
-
-    /** Returns the lines that would accept the risks that were found. */
-    List<Fact> waivers() {
-        return waivers;
     }
 
     /** Compares the parts of all types that were reached, and adds everything that was found to the two lists. */

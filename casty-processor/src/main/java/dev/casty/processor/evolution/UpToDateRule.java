@@ -19,22 +19,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Checks that the schema file lists all of an actor's facts, so that the next version can be compared with them. */
-record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
+record UpToDateRule(Evolution evolution) {
     private static final int MAX_SHOWN = 5;
 
     /** Reports one violation per subject. An entirely new type is reported through the part that uses it. */
     Stream<Violation> check() {
         if (!evolution.recorded().hasSubject(evolution.subject())) {
-            return evolution.current().facts().isEmpty()
-                    ? Stream.empty()
-                    : Stream.of(unknown(
-                            evolution.label(), predecessors.advice().stream().toList()));
+            return evolution.current().facts().isEmpty() ? Stream.empty() : Stream.of(unknown(evolution.label()));
         }
         var missing = evolution.current().missingIn(NullMarks.unmarked(evolution.recorded()));
         var version =
                 missing.stream().filter(each -> each.verb() == Verb.VERSION).findFirst();
         if (version.isPresent()) {
-            return Stream.of(unknown("version " + version.get().type() + " of " + evolution.label(), List.of()));
+            return Stream.of(unknown("version " + version.get().type() + " of " + evolution.label()));
         }
         return missing.stream()
                 .filter(each -> evolution.recorded().hasSubject(each.subject()))
@@ -44,13 +41,13 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
                 .map(each -> outOfDate(each.getKey(), each.getValue()));
     }
 
-    private Violation unknown(String what, List<String> help) {
+    private Violation unknown(String what) {
         return withHelp(
                 Violation.of(
                         Code.SCHEMA_OUT_OF_DATE,
                         evolution.origin(),
                         evolution.file() + " does not list " + what + " yet"),
-                help);
+                List.of());
     }
 
     private String nameOf(Fact part) {
@@ -72,24 +69,16 @@ record UpToDateRule(Evolution evolution, ActorRenameCheck predecessors) {
         var help = new ArrayList<String>();
         for (var each : missing) {
             if (each.verb() == changes.verb() && !each.isNothing()) {
-                changes.renameAdvice(each).ifPresent(help::add);
                 withoutDefault(each, evolution.operation(subject).isPresent() ? label : "the constructor of " + label)
                         .filter(any -> changes.kotlinProperty(each).isEmpty())
                         .ifPresent(help::add);
             }
         }
-        var lost = changes.lost().stream()
-                .map(each -> "removed, so its stored values would be lost: " + each)
-                .toList();
-        if (!lost.isEmpty()) {
-            help.add("convert removed values with a @Migrate method, or discard them with @Dropped;");
-        }
         var violation = Violation.of(Code.SCHEMA_OUT_OF_DATE, origin(subject, missing.get(0)), evolution.file() + fact)
                 .because(missing.stream()
                         .limit(MAX_SHOWN)
                         .map(each -> "new: " + each)
-                        .toList())
-                .because(lost);
+                        .toList());
         return withHelp(violation, help);
     }
 

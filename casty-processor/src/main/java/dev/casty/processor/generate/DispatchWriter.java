@@ -24,7 +24,6 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.StateWriter;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.SupervisionModel.Supervised;
 import dev.casty.processor.model.declaration.TypeNames;
@@ -71,7 +70,6 @@ final class DispatchWriter {
                 .superclass(ParameterizedTypeName.get(RuntimeTypes.ACTOR_TYPE, actor.name(), actor.refClass()));
         MemberEmitter.emitAll(RULES, actor, type);
         addDerivedState(actor, type);
-        addDefaults(actor, type);
         addCodecs(actor, defaults, shared, type);
         return file.build(type);
     }
@@ -195,19 +193,6 @@ final class DispatchWriter {
     private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
         if (actor.durability() instanceof Durable && actor.mayHoldDerivedState()) {
             dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, "true"));
-        }
-    }
-
-    // @Override
-    // public int defaults() {
-    //     return 2;
-    // }
-    private static void addDefaults(ActorModel actor, TypeSpec.Builder dispatch) {
-        var defaults = actor.defaults();
-        if (defaults.version() > Defaults.ORIGINAL) {
-            dispatch.addMethod(getter("defaults", TypeName.INT, "$L", defaults.version()));
-        } else if (defaults.isImplicit() && actor.durability() instanceof Durable) {
-            dispatch.addMethod(getter("hasImplicitDefaults", TypeName.BOOLEAN, "true"));
         }
     }
 

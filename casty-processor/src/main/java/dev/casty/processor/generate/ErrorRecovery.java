@@ -49,7 +49,6 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
         return new ActorModel(
                 actor.declaration(),
                 actor.stableName(),
-                actor.defaults(),
                 actor.ref(),
                 actor.context(),
                 actor.dispatch(),
@@ -108,7 +107,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
         return message.visibility() != Visibility.PRIVATE && isDeclared(message.name());
     }
 
-    /** The records of the operations are missing if the name of their interface is taken. */
+    /** The records of the operations are missing if the actor is private, or the name of their interface is taken. */
     private boolean isDeclared(ClassName type) {
         var operations = actor.operations();
         return operations.operations().isEmpty()

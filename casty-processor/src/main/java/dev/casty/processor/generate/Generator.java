@@ -61,7 +61,7 @@ public final class Generator {
 
     /** Returns the interface with the records of an actor's operations, which is independent of its other files. */
     public static Optional<GeneratedFile> operations(ActorModel actor) {
-        return actor.operations().hasRecords() && actor.declaration().effectiveVisibility() != Visibility.PRIVATE
+        return actor.operations().hasRecords()
                 ? Optional.of(OperationRecordsWriter.write(ErrorRecovery.of(actor, false)))
                 : Optional.empty();
     }

@@ -31,7 +31,8 @@ public final class ProjectorWriter {
     private ProjectorWriter() {}
 
     // final class RevenueProjector extends Projector {
-    //     RevenueProjector(Revenue projection) { super(1, "revenue", 1, "shop.Account"); this.projection = projection; }
+    //     RevenueProjector(Revenue projection) { super(1, "revenue", 1, "shop.Account"); this.projection = projection;
+    // }
     // }
     public static GeneratedFile write(ProjectionModel projection) {
         var owner = projection.declaration().name();

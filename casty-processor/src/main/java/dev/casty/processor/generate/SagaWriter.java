@@ -16,7 +16,6 @@ import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.model.declaration.Parameter;
@@ -136,9 +135,6 @@ public final class SagaWriter {
         var owner = saga.declaration().name();
         var actor = AnnotationSpec.builder(annotation("Actor"));
         saga.refusals().forEach(each -> actor.addMember("refusals", each));
-        if (saga.defaults().source() == Defaults.Source.ANNOTATION) {
-            actor.addMember("defaults", "$L", saga.defaults().version());
-        }
         type.addJavadoc("The actor that runs a {@link $T}.\n", owner)
                 .addAnnotation(actor.build())
                 .addAnnotations(saga.annotations())
@@ -353,10 +349,9 @@ public final class SagaWriter {
         var contract = step.contract();
         undoOf(step)
                 .ifPresent(undo -> all.add(
-                        ".undo(new $T(), (id, body) -> $L).undoReach($L)",
+                        ".undo(new $T(), (id, body) -> $L)",
                         saga.actor().nestedClass("Undo" + step.identifier()),
-                        call(undo),
-                        reach(contract == null ? step.undoEffects().reach() : SagaModel.Reach.BOTH)));
+                        call(undo)));
         if (step.isRetired()) {
             all.add(".retired($S)", step.replacement().orElse(""));
         }
@@ -366,47 +361,21 @@ public final class SagaWriter {
         if (step.timeout() != null) {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
-        if (step.kind() == SagaModel.Kind.STEP) {
-            all.add(".reach($L)", reach(contract == null ? step.effects().reach() : contract.reach()));
+        if (step.kind() == SagaModel.Kind.STEP && contract.reachesActors()) {
+            all.add(".withActors()");
         }
         if (step.effects().has(Trait.IS_TRANSPARENT)) {
             all.add(".transactional()");
         }
-        if (contract == null) {
-            addInferredEffects(step, all);
-        } else {
-            all.add(contract.requests() ? ".requests()" : "")
-                    .add(step.hasUndeclaredRequest() ? ".withUndeclaredRequest()" : "");
-            if (step.undo() != null) {
-                all.add(contract.takesService() ? ".withService()" : "")
-                        .add(contract.hasAbstractService() ? ".withAbstractService()" : "");
-            }
+        all.add(contract.requests() ? ".requests()" : "")
+                .add(step.hasUndeclaredRequest() ? ".withUndeclaredRequest()" : "");
+        if (step.undo() != null) {
+            all.add(contract.takesService() ? ".withService()" : "")
+                    .add(contract.hasAbstractService() ? ".withAbstractService()" : "");
         }
         return all.add(step.isOptional() ? ".optional()" : "")
-                .add(step.isAlwaysFinal() ? ".pointOfNoReturn()" : "")
+                .add(step.isFinal() ? ".pointOfNoReturn()" : "")
                 .add(step.trustsRefusal() ? ".trustRefusal()" : "")
                 .build();
-    }
-
-    /** JavaPoet would import the enclosing class of a nested one even if a member of the saga hides it. */
-    private static CodeBlock reach(SagaModel.Reach reach) {
-        return CodeBlock.of("$T.Reach.$L", STEP, reach);
-    }
-
-    // .withTransaction().requests().receivers(AccountRef.class)
-    private static void addInferredEffects(SagaModel.Step step, CodeBlock.Builder all) {
-        if (step.effects().has(Trait.RUNS_TRANSACTION)) {
-            all.add(".withTransaction()");
-        }
-        var receivers = step.effects().receivers();
-        boolean isMixed = step.effects().reach() == SagaModel.Reach.BOTH;
-        // Unreadable code is usually a pure helper, and a request to a service has an idempotency key.
-        boolean usesService = step.effects().has(Trait.USES_SERVICE);
-        if (usesService && (step.isPointOfNoReturn() || step.effects().has(Trait.TAKES_ID))) {
-            all.add(".requests()");
-        }
-        if (isMixed && (usesService || step.effects().has(Trait.ASKS)) && step.undo() != null && !receivers.isEmpty()) {
-            all.add(".receivers($L)", commaSeparated(receivers, each -> CodeBlock.of("$T.class", each)));
-        }
     }
 }

@@ -50,7 +50,6 @@ import java.util.stream.Stream;
 public record ActorModel(
         Declaration declaration,
         String stableName,
-        Defaults defaults,
         GeneratedName ref,
         GeneratedName context,
         GeneratedName dispatch,

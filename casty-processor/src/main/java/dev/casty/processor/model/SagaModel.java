@@ -37,7 +37,6 @@ public record SagaModel(
         Declaration declaration,
         ClassName actor,
         String stableName,
-        Defaults defaults,
         ClassName context,
         boolean isFinal,
         List<CodeBlock> refusals,
@@ -79,18 +78,6 @@ public record SagaModel(
         }
     }
 
-    /** The ways in which a step can take effect. The runtime has constants with the same names. */
-    public enum Reach {
-        NONE,
-        ACTORS,
-        EXTERNAL,
-        BOTH;
-
-        public static Reach of(boolean usesActors, boolean isExternal) {
-            return !usesActors ? EXTERNAL : isExternal ? BOTH : ACTORS;
-        }
-    }
-
     /**
      * A method that the generated actor calls. A parameter with the role {@code ARGUMENT} is a {@code StepId}.
      *
@@ -126,17 +113,17 @@ public record SagaModel(
     /**
      * The properties of a step that follow from declarations alone.
      *
+     * @param reachesActors whether a parameter or a field leads to actors
      * @param requests whether its external work outlasts the refusal of its calls
      * @param takesService whether one of its parameters is a service, which may be only a lookup
      * @param hasAbstractService whether it has a service whose type doesn't show whether that uses actors
      */
-    public record Contract(Reach reach, boolean requests, boolean takesService, boolean hasAbstractService) {}
+    public record Contract(boolean reachesActors, boolean requests, boolean takesService, boolean hasAbstractService) {}
 
     /**
      * A step with its stable name.
      *
      * @param replacedBy the value of {@code @Retired(replacedBy = ...)}, or an empty string
-     * @param contract null before version 3 of the defaults, where the effects decide how the step runs
      */
     public record Step(
             String name,
@@ -153,7 +140,7 @@ public record SagaModel(
             StepEffects effects,
             StepEffects undoEffects,
             ConditionCode conditionCode,
-            @Nullable Contract contract) {
+            Contract contract) {
         /** The value of {@code Retired.NOTHING}. */
         public static final String NOTHING = "-";
 
@@ -175,17 +162,14 @@ public record SagaModel(
             return kind == Kind.STEP && undo == null;
         }
 
-        /** Returns whether it is a point of no return, regardless of its body and of the steps that ran before it. */
-        public boolean isAlwaysFinal() {
-            return isPointOfNoReturn || (contract != null && lacksUndo() && !isOptional);
+        /** Returns whether a saga can't be undone after this step, by declaration or for lack of an undo method. */
+        public boolean isFinal() {
+            return isPointOfNoReturn || (lacksUndo() && !isOptional);
         }
 
         /** Returns whether it seems to make a request to a service that it doesn't declare, and that a refusal of its calls would leave. */
         public boolean hasUndeclaredRequest() {
-            if (contract == null
-                    || contract.requests()
-                    || trustsRefusal
-                    || !(contract.takesService() || effects.has(Trait.USES_SERVICE))) {
+            if (contract.requests() || trustsRefusal || !(contract.takesService() || effects.has(Trait.USES_SERVICE))) {
                 return false;
             } else if (undo == null) {
                 return !isOptional && effects.has(Trait.MAY_MAKE_REQUEST);
@@ -219,20 +203,11 @@ public record SagaModel(
         return Character.toUpperCase(step.charAt(0)) + step.substring(1);
     }
 
-    /** Returns whether a saga can't be undone after a step, either by declaration or because only earlier steps could be. */
-    public static boolean isFinal(List<Step> steps, Step step) {
-        return step.isAlwaysFinal()
-                || (step.lacksUndo()
-                        && !step.isOptional()
-                        && step.effects().reach() != Reach.NONE
-                        && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null));
-    }
-
     /** Returns the final steps that can be the first one that a new saga runs. */
     public static List<Step> pointsOfNoReturn(List<Step> steps) {
         var points = new ArrayList<Step>();
         for (var each : steps) {
-            if (!each.isRetired() && isFinal(steps, each) && points.stream().noneMatch(Step::isAlwaysRun)) {
+            if (!each.isRetired() && each.isFinal() && points.stream().noneMatch(Step::isAlwaysRun)) {
                 points.add(each);
             }
         }

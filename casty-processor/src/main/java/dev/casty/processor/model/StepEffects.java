@@ -8,23 +8,14 @@ import java.util.Set;
  * What a step or an undo method of a saga does, as far as its source or else its parameters show.
  *
  * @param receivers the ref classes of all of its calls and deliveries; empty unless the list is certainly complete
- * @param asked the ref classes of all of its asks; empty unless the list is certainly complete
  * @param refusers the durable actors that visibly can refuse a message that it delivers
  * @param unheard the same for a message that it sends without waiting for the outcome
  */
 public record StepEffects(
-        SagaModel.Reach reach,
-        Set<Trait> traits,
-        List<ClassName> receivers,
-        List<ClassName> asked,
-        List<ClassName> refusers,
-        List<ClassName> unheard) {
-    public static final StepEffects UNKNOWN =
-            new StepEffects(SagaModel.Reach.BOTH, Set.of(), List.of(), List.of(), List.of(), List.of());
+        Set<Trait> traits, List<ClassName> receivers, List<ClassName> refusers, List<ClassName> unheard) {
+    public static final StepEffects UNKNOWN = new StepEffects(Set.of(), List.of(), List.of(), List.of());
 
     public enum Trait {
-        /** It changes more than the saga's fields. Unlike the reach, this needs evidence: unreadable code isn't enough. */
-        HAS_EFFECT,
         /** It makes calls or deliveries, or passes its context to code that may. */
         MESSAGES_ACTORS,
         /** One of those visibly goes to a durable actor. */
@@ -43,7 +34,6 @@ public record StepEffects(
         USES_SERVICE,
         /** Its use of a service is not visibly a lookup. */
         MAY_MAKE_REQUEST,
-        TAKES_ID,
         LOOPS_OVER_SERVICE,
         /** An attempt can end with a refusal. */
         REFUSES,

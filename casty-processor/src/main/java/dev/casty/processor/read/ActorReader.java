@@ -3,7 +3,6 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
@@ -12,7 +11,6 @@ import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.operation.OperationSet;
 import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
@@ -143,7 +141,6 @@ public final class ActorReader {
         return new ActorModel(
                 types.declaration(actor),
                 StableNames.ofClass(actor),
-                defaults(operationSet),
                 compilation.generatedName(actor, GeneratedNames.Role.REF),
                 compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
                 compilation.generatedName(actor, GeneratedNames.Role.DISPATCH),
@@ -177,11 +174,6 @@ public final class ActorReader {
                         && !protocol.supertypes().isEmpty()
                         && CatchClauses.mention(compilation, hierarchy, "MessageHasNoCodecException"),
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));
-    }
-
-    private Defaults defaults(OperationSet operationSet) {
-        var selected = DefaultsReader.read(compilation, types, actor, KnownTypes.ACTOR);
-        return selected.isImplicit() && operationSet.usesMethods() ? Defaults.OF_METHODS : selected;
     }
 
     private List<HandlerMatcher.HandlerClass> handlerClasses(MethodReader methods, List<Members.Member> members) {

@@ -72,11 +72,6 @@ public record ModuleFolder(Path path, Path sourceRoot) {
                 .map(folder -> new ModuleFolder(folder, folder.relativize(sourceRoot)));
     }
 
-    /** Returns whether the class is below {@code src/main}. */
-    public boolean hasStandardLayout() {
-        return sourceRoot.startsWith(Path.of("src", "main"));
-    }
-
     /** Returns whether the class is a test source of the module. */
     public boolean isTest() {
         for (var name : sourceRoot) {

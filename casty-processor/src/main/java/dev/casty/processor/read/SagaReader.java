@@ -2,7 +2,6 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.StepEffects;
 import dev.casty.processor.model.declaration.Origin;
@@ -56,7 +55,6 @@ public final class SagaReader {
     private final Compilation compilation;
     private final TypeElement saga;
     private final TypeReader types;
-    private final Defaults defaults;
     private final MethodReader methods;
     private final SagaSource source;
     private final EffectsReader effects;
@@ -66,10 +64,9 @@ public final class SagaReader {
         this.compilation = compilation;
         this.saga = saga;
         types = new TypeReader(compilation, saga);
-        defaults = DefaultsReader.read(compilation, types, saga, Sagas.SAGA);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
         source = SagaSource.of(compilation, saga, types);
-        effects = new EffectsReader(compilation, source, saga, defaults);
+        effects = new EffectsReader(compilation, source, saga);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }
 
@@ -102,7 +99,6 @@ public final class SagaReader {
                 types.declaration(saga),
                 Sagas.actorName(saga),
                 Sagas.stableName(saga),
-                defaults,
                 GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT),
                 saga.getModifiers().contains(Modifier.FINAL),
                 copy(Annotations.find(saga, Sagas.SAGA).orElseThrow()).members().getOrDefault("refusals", List.of()),
@@ -224,7 +220,7 @@ public final class SagaReader {
                         .findFirst()
                         .orElse(StepEffects.UNKNOWN),
                 when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()),
-                defaults.version() < 3 ? null : contract(method, annotation));
+                contract(method, annotation));
     }
 
     private SagaModel.Contract contract(ExecutableElement step, AnnotationMirror annotation) {
@@ -232,7 +228,7 @@ public final class SagaReader {
         boolean requests = effects.takesId(step)
                 || (Annotations.isSet(annotation, "pointOfNoReturn") && declarations.takesService(step));
         return new SagaModel.Contract(
-                declarations.reach(step),
+                declarations.reachesActors(step),
                 requests && !Annotations.isSet(annotation, "trustRefusal"),
                 declarations.takesService(step),
                 declarations.hasAbstractService(step));

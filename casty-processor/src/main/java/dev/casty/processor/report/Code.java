@@ -59,9 +59,7 @@ public enum Code {
     UNMIGRATED_MESSAGE("0230", "A migration doesn't convert stored messages"),
     RECOMPUTED_PROPERTY("0231", "A Kotlin property is not serialized"),
     UNERASABLE_VALUE("0232", "An erasure can't remove a sensitive value"),
-    OLDER_DEFAULTS("0233", "A durable actor is compiled with older defaults than before"),
-
-    CONVERTED_DEFAULTS("0234", "An actor that now has methods must declare its defaults"),
+    CHANGED_BEHAVIOR("0234", "A stored actor has run with other defaults"),
     UNION_OVERLAP("0301", "Two union members accept the same message"),
     UNION_MEMBER("0302", "A union member is not an actor"),
     UNION_CYCLE("0303", "A union contains itself"),
@@ -104,7 +102,7 @@ public enum Code {
     INDEX_NOT_PROVIDED("0510", "A named module doesn't provide its actor index"),
     INVALID_PREFIX("0511", "A @Prefix is not a valid class name"),
     RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range"),
-    UNKNOWN_DEFAULTS("0513", "A version of the defaults is unknown"),
+    UNKNOWN_DEFAULTS("0513", "The selected defaults don't exist"),
     LOST_ORDER("0609", "A durable field loses its order"),
 
     UNSUPPORTED_KEY("0701", "A key type has no stable text form"),

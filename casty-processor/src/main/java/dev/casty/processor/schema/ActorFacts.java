@@ -86,7 +86,7 @@ public final class ActorFacts {
 
     /**
      * Returns the facts without which a file is out of date. The next update adds the others. An emitter's routes are
-     * required once the file has any, because earlier releases didn't record them.
+     * required only once the file has any, because a valid file may have none.
      */
     public static Schema required(ActorModel actor, boolean isClustered, Schema recorded) {
         var facts = collect(actor, isClustered);
@@ -184,7 +184,7 @@ public final class ActorFacts {
         }
     }
 
-    /** Every saga takes {@code Resolve}. A line for it would fail the build after a rollback to a release of Casty without it. */
+    /** Every saga takes {@code Resolve}, which the application can't change, so it needs no line. */
     private boolean isBuiltIn(Message message) {
         return !actor.steps().isEmpty() && message.type().equals(SagaModel.RESOLVE);
     }

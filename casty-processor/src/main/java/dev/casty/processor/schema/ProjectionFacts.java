@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Describes a projection's identity with one line per emitter: {@code projection:revenue follows shop.Account: shop.Revenue}.
- * The verb is shared with followers, so that processors that predate these lines can still read the file.
+ * The verb is shared with followers.
  */
 public final class ProjectionFacts {
     private static final String PREFIX = "projection:";

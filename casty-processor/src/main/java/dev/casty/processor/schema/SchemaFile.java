@@ -34,7 +34,7 @@ public record SchemaFile(Path path) {
      *
      * @param createIfMissing whether a missing file counts as empty, because an update will create it
      */
-    public Baseline read(boolean createIfMissing) throws SchemaException {
+    public Schema read(boolean createIfMissing) throws SchemaException {
         if (!createIfMissing && !exists()) {
             throw new SchemaException(
                     "cannot find the schema file " + path.toAbsolutePath(),
@@ -42,7 +42,7 @@ public record SchemaFile(Path path) {
                     "or correct the path in -Acasty.schema=...");
         }
         try {
-            return text().baseline();
+            return text().schema();
         } catch (IOException e) {
             throw unusable("read", e);
         }
@@ -69,7 +69,7 @@ public record SchemaFile(Path path) {
         var target = exists() ? path.toRealPath() : path.toAbsolutePath();
         var previous = exists() ? Files.readString(path) : "";
         var current = SchemaText.parse(previous, name());
-        var before = current.baseline().schema();
+        var before = current.schema();
         var after = change.apply(before);
         var text = current.with(after);
         if (!text.equals(previous)) {

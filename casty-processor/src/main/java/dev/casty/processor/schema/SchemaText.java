@@ -19,14 +19,13 @@ final class SchemaText {
                     + " updates it.",
             "# In a merge, keep the lines of both sides. Delete a line only when no such data remains anywhere.");
 
-    /** A comment, so that processors that predate it can still read the file. See {@link Baseline#isStrict}. */
-    private static final String STRICT = "# format: 2";
+    /** Written below the head. A file without this line is read in the same way. */
+    private static final String FORMAT = "# format: 2";
 
     private final String mark;
     private final String lineEnd;
     private final List<String> head = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
-    private boolean isStrict;
 
     /** A fact with the comments above it. */
     private record Line(List<String> comments, Fact fact) {}
@@ -49,10 +48,10 @@ final class SchemaText {
                         "there is a merge conflict in line " + number + " of " + file,
                         "keep the lines of both sides, and delete those that begin with <<<<<<<, |||||||, ======= or"
                                 + " >>>>>>>");
-            } else if (line.equals(STRICT)) {
-                parsed.isStrict = true;
             } else if (line.startsWith(COMMENT)) {
-                (parsed.lines.isEmpty() ? parsed.head : comments).add(line);
+                if (!line.equals(FORMAT)) {
+                    (parsed.lines.isEmpty() ? parsed.head : comments).add(line);
+                }
             } else if (!line.isEmpty()) {
                 var fact = Fact.parse(line);
                 if (fact.isEmpty()) {
@@ -68,15 +67,15 @@ final class SchemaText {
         return parsed;
     }
 
-    Baseline baseline() {
-        return new Baseline(new Schema(lines.stream().map(Line::fact).toList()), isStrict);
+    Schema schema() {
+        return new Schema(lines.stream().map(Line::fact).toList());
     }
 
-    /** Returns the text of the file with other facts, in the current format. */
+    /** Returns the text of the file with other facts. */
     String with(Schema schema) {
         return Stream.of(
                         (head.isEmpty() ? HEAD : head).stream(),
-                        Stream.of(STRICT),
+                        Stream.of(FORMAT),
                         schema.facts().stream().flatMap(this::lines))
                 .flatMap(each -> each)
                 .collect(Collectors.joining(lineEnd, mark, lineEnd));

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * shop.TransferSaga runs debit: step (when=isLarge#5f0c21aa)
  * </pre>
  *
- * <p>A processor that predates traits takes the last word for a predecessor that no longer exists, and ignores the line.
- * A file that such a processor has written has no traits, so a step's traits are required only once it has any.
+ * <p>A valid file may have no traits, so those of a step are required only once it has any.
  */
 public record StepFacts(Schema schema, String subject, String step) {
     public static final String UNDO = "undo";

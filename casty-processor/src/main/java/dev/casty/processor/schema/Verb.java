@@ -50,7 +50,7 @@ public enum Verb {
     IS,
     /** A sealed type permits a subtype. */
     PERMITS,
-    /** A part changed before the annotation that acknowledges the change existed. The type is that annotation. */
+    /** A change to a part is accepted as if it had the annotation that is the type. Read and kept, but never added. */
     WAIVES;
 
     static Optional<Verb> of(String word) {

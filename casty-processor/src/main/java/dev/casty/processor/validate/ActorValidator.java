@@ -6,7 +6,6 @@ import dev.casty.processor.validate.actor.ActorClassRule;
 import dev.casty.processor.validate.actor.ActorConstructorRule;
 import dev.casty.processor.validate.actor.AmbiguousNameRule;
 import dev.casty.processor.validate.actor.BehaviorClassRule;
-import dev.casty.processor.validate.actor.DefaultsRule;
 import dev.casty.processor.validate.actor.GeneratedNameRule;
 import dev.casty.processor.validate.actor.HookMethodRule;
 import dev.casty.processor.validate.actor.HookParameterRule;
@@ -66,7 +65,6 @@ public final class ActorValidator {
 
     private static final List<Rule<ActorModel>> MEMBER_RULES = List.of(
             new GeneratedNameRule(),
-            new DefaultsRule(),
             new ActorConstructorRule(),
             new KeyRule(),
             new ProvidedParameterRule(),

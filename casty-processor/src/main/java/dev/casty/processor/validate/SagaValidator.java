@@ -9,7 +9,6 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
-import dev.casty.processor.validate.actor.DefaultsRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +33,6 @@ public final class SagaValidator {
     public static List<Violation> validate(SagaModel saga) {
         var validator = new SagaValidator(saga);
         validator.checkClass();
-        DefaultsRule.check(saga.declaration(), saga.defaults()).forEach(validator.violations::add);
         validator.violations.addAll(new ReservedMethodCheck(saga).errors());
         var names = new HashSet<String>();
         var messages = new HashSet<TypeName>();
@@ -185,8 +183,7 @@ public final class SagaValidator {
     private void checkUndoMethods() {
         saga.steps().stream()
                 .takeWhile(each -> !(each.isPointOfNoReturn() && each.isAlwaysRun()))
-                .filter(each ->
-                        each.contract() != null && each.lacksUndo() && !each.isRetired() && !each.isPointOfNoReturn())
+                .filter(each -> each.lacksUndo() && !each.isRetired() && !each.isPointOfNoReturn())
                 .forEach(each -> missingUndo(each).ifPresent(violations::add));
     }
 

@@ -68,7 +68,6 @@ class ErrorPagesTest {
             case AMBIGUOUS_NAME -> page.failing().withoutSources(folder);
             case MISSING_PARAMETER_NAMES -> page.failing().againFromClassFiles(folder, "-g:none");
             case LOCAL_MESSAGE -> page.failing().withCluster().javac(folder);
-            case MISSING_UNDO -> page.failing().javac(folder, "-Acasty.defaults=3");
             default -> page.failing().javac(folder);
         };
         var errors = UserCode.errors(diagnostics).isEmpty() ? diagnostics : UserCode.errors(diagnostics);

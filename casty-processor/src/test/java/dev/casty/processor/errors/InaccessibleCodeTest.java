@@ -6,8 +6,6 @@ import dev.casty.processor.errors.UserCode.CompilerMessage;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Code that the actor can use but generated code can't gets one diagnostic, and no errors in generated files. */
@@ -78,7 +76,6 @@ class InaccessibleCodeTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_25)
     void anActorInACompactSourceFile() {
         assertThat(codes("""
             import dev.casty.annotation.*;
@@ -89,6 +86,33 @@ class InaccessibleCodeTest {
                 @On void greet(Greet greet) {}
             }
             void main() {}
+            """)).containsExactly("CASTY-0405");
+    }
+
+    @Test
+    void anActorWithOperationsInACompactSourceFile() {
+        assertThat(codes("""
+            import dev.casty.annotation.*;
+            /* The file is named after
+            class Script */
+            @Actor(methods = true) @Durable @Keyed("cart") static class Cart {
+                Cart(String owner) {}
+                @On void add(String article) {}
+                @On int size() { return 0; }
+            }
+            void main() {}
+            """)).containsExactly("CASTY-0405");
+    }
+
+    @Test
+    void aPrivateActorWithOperations() {
+        assertThat(codes("""
+            import dev.casty.annotation.*;
+            class Shop {
+                @Actor(methods = true) private static class Cart {
+                    @On void add(String article) {}
+                }
+            }
             """)).containsExactly("CASTY-0405");
     }
 }

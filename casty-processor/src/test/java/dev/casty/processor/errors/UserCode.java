@@ -66,7 +66,7 @@ record UserCode(List<String> files, Optional<String> schema) {
 
     /** Compiles with ECJ. */
     List<CompilerMessage> ecj(Path folder) {
-        return compile(new EclipseCompiler(), each -> each, folder, "--release", "21");
+        return compile(new EclipseCompiler(), each -> each, folder, "--release", "25");
     }
 
     /** Compiles with javac, but hides the source files from the processors, as other compilers may. */

@@ -11,6 +11,7 @@ import java.util.Set;
  *
  * @param usesMethods whether the actor declares {@code methods = true}
  * @param type the sealed interface of their records, which is generated only if there is an operation
+ * @param isAccessible whether generated code can name the actor, and so the types that are nested in it
  * @param operations one for each record, in source order
  * @param inheritedFrom the superclass that has operations, which is an error
  * @param taken the signatures of the ref's other methods
@@ -19,6 +20,7 @@ import java.util.Set;
 public record OperationSet(
         boolean usesMethods,
         GeneratedName type,
+        boolean isAccessible,
         List<Operation> operations,
         Optional<ClassName> inheritedFrom,
         Set<Signature> taken,
@@ -36,6 +38,6 @@ public record OperationSet(
 
     /** Returns whether the records are generated. */
     public boolean hasRecords() {
-        return !operations.isEmpty() && type.isFree();
+        return !operations.isEmpty() && type.isFree() && isAccessible;
     }
 }

@@ -1,7 +1,6 @@
 package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.GeneratedName.State;
 import dev.casty.processor.model.declaration.Visibility;
@@ -25,10 +24,8 @@ import javax.lang.model.util.Types;
  *
  * @param names the classes that this compilation generates
  * @param sources the qualified names of the top-level classes that are compiled from source
- * @param moduleDefaults the version of the defaults for a class that declares none
  */
-public record Compilation(
-        Elements elements, Types types, GeneratedNames names, Set<String> sources, Defaults moduleDefaults) {
+public record Compilation(Elements elements, Types types, GeneratedNames names, Set<String> sources) {
     public Compilation {
         sources = Set.copyOf(sources);
     }

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
@@ -98,11 +97,11 @@ public final class Members {
                         .isPresent();
     }
 
-    /** Returns empty for a type variable, and for {@code <any>}, javac 21's name for an unresolved generic type. */
+    /** Returns empty for a type variable. */
     private static Optional<String> simpleNameOf(TypeMirror type) {
         if (type instanceof DeclaredType declared) {
             var name = declared.asElement().getSimpleName().toString();
-            return Optional.of(name.substring(name.lastIndexOf('.') + 1)).filter(SourceVersion::isName);
+            return Optional.of(name.substring(name.lastIndexOf('.') + 1));
         }
         return type.getKind() == TypeKind.TYPEVAR
                 ? Optional.empty()

@@ -97,6 +97,7 @@ public final class OperationReader {
         return new OperationSet(
                 Operations.areEnabledIn(actor),
                 compilation.generatedName(actor, GeneratedNames.Role.OPERATIONS),
+                types.visibility(actor) != Visibility.PRIVATE,
                 operations,
                 TypeHierarchy.of(actor).classes().stream()
                         .skip(1)

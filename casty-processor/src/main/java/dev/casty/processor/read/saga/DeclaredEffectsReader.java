@@ -1,7 +1,6 @@
 package dev.casty.processor.read.saga;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.SagaModel.Reach;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -32,13 +31,12 @@ public record DeclaredEffectsReader(Compilation compilation, TypeElement saga) {
             ClassName.get("dev.casty", "ActorSystem"));
 
     /** Every step may have an external effect. It reaches actors too if a parameter or a field leads to them. */
-    public Reach reach(ExecutableElement step) {
+    public boolean reachesActors(ExecutableElement step) {
         var seen = new HashSet<TypeElement>();
-        boolean reachesActors = leadsToActors(saga, seen)
+        return leadsToActors(saga, seen)
                 || Stream.concat(step.getParameters().stream(), injected())
                         .anyMatch(each -> leadsToActors(each.asType(), seen))
                 || abstractServices(step).flatMap(this::implementations).anyMatch(each -> leadsToActors(each, seen));
-        return reachesActors ? Reach.BOTH : Reach.EXTERNAL;
     }
 
     private Stream<VariableElement> injected() {

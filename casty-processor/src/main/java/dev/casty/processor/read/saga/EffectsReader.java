@@ -1,9 +1,7 @@
 package dev.casty.processor.read.saga;
 
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Defaults;
 import dev.casty.processor.model.SagaModel;
-import dev.casty.processor.model.SagaModel.Reach;
 import dev.casty.processor.model.StepEffects;
 import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.read.element.Annotations;
@@ -29,14 +27,12 @@ import javax.lang.model.util.ElementFilter;
 /**
  * Determines how a step takes effect. Without any source, as in Kotlin, the parameters decide.
  *
- * <p>For the reach, overlooking an external effect would skip an undo that is owed, and overlooking a call would refund a
- * debit that was rolled back. Code that can't be read therefore counts as both. The traits only lead to warnings, so they
- * need evidence.
+ * <p>Declarations decide how a step is undone. The traits only lead to warnings and reports, so they need evidence. The
+ * exception is {@link Trait#IS_TRANSPARENT}, which saves a commit, and therefore needs proof.
  */
 public final class EffectsReader {
     private final Compilation compilation;
     private final SagaSource source;
-    private final Defaults defaults;
     private final Receivers receivers;
     private final Refusals refusals;
     private final HiddenCode hiddenCode;
@@ -46,10 +42,9 @@ public final class EffectsReader {
     /** The components of the records that the saga's fields hold. */
     private final Set<String> accessors = new HashSet<>();
 
-    public EffectsReader(Compilation compilation, SagaSource source, TypeElement saga, Defaults defaults) {
+    public EffectsReader(Compilation compilation, SagaSource source, TypeElement saga) {
         this.compilation = compilation;
         this.source = source;
-        this.defaults = defaults;
         receivers = new Receivers(compilation, saga, source);
         refusals = new Refusals(compilation);
         hiddenCode = new HiddenCode(compilation, saga);
@@ -82,30 +77,25 @@ public final class EffectsReader {
         var methods = effects(code, provided(step));
         boolean usesActors = any(methods, MethodEffects::usesActors);
         boolean isExternal = !provided(step).isEmpty() || any(methods, MethodEffects::isExternal);
-        // An id or an undo method suggests an effect that the source doesn't show.
-        boolean isInert = !usesActors && !isExternal && !takesId(step) && undo.isEmpty();
-        var reach = isInert ? Reach.NONE : Reach.of(usesActors, isExternal);
-        var traits = traits(step, code, takesContext);
+        var traits = traits(step, code);
         add(
                 traits,
                 Trait.INVOKES_ITS_UNDO,
                 code.stream().anyMatch(each -> each.name().equals(undo)));
-        // The reach takes a method of a persisted value for a pure one, which it may not be.
+        // isExternal takes a method of a persisted value for a pure one, which it may not be.
         add(
                 traits,
                 Trait.IS_TRANSPARENT,
-                reach == Reach.ACTORS
+                usesActors
+                        && !isExternal
                         && !any(methods, each -> each.passesContext() || !each.callsOnlyKnownMethods(accessors))
-                        && (defaults.version() < 3
-                                || methods.stream().allMatch(each -> each.usesOnly(hiddenCode::isAbsentFrom))));
+                        && methods.stream().allMatch(each -> each.usesOnly(hiddenCode::isAbsentFrom)));
         // The calls that an @OnResult method makes belong to the step too.
         boolean isComplete = !any(methods, each -> each.emits() || each.passesContext())
                 && !(traits.contains(Trait.CALLS) && any(resultHandlers, MethodEffects::usesActors));
         return new StepEffects(
-                reach,
                 Set.copyOf(traits),
                 isComplete ? refs(methods, each -> Stream.concat(each.calls(), each.deliveries())) : List.of(),
-                refs(methods, MethodEffects::asks),
                 refusers(methods, MethodEffects::deliveries),
                 refusers(methods, MethodEffects::unawaited));
     }
@@ -113,16 +103,13 @@ public final class EffectsReader {
     private StepEffects fromParameters(ExecutableElement step, boolean takesContext) {
         boolean takesService = !provided(step).isEmpty();
         var traits = EnumSet.noneOf(Trait.class);
-        add(traits, Trait.HAS_EFFECT, takesContext || takesId(step) || takesService);
         add(traits, Trait.MESSAGES_ACTORS, takesContext);
         add(traits, Trait.USES_SERVICE, takesService);
         add(traits, Trait.MAY_MAKE_REQUEST, takesService);
-        add(traits, Trait.TAKES_ID, takesId(step));
-        var reach = Reach.of(takesContext, takesId(step) || takesService || !injected.isEmpty());
-        return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of(), List.of());
+        return new StepEffects(Set.copyOf(traits), List.of(), List.of(), List.of());
     }
 
-    private Set<Trait> traits(ExecutableElement step, List<SourceMember> code, boolean takesContext) {
+    private Set<Trait> traits(ExecutableElement step, List<SourceMember> code) {
         var name = step.getSimpleName().toString();
         var provided = provided(step);
         var methods = effects(code, provided);
@@ -166,21 +153,9 @@ public final class EffectsReader {
                         .anyMatch(actor -> Annotations.has(actor, KnownTypes.DURABLE)));
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
         add(traits, Trait.MAY_MAKE_REQUEST, any(methods, MethodEffects::mayMakeRequest));
-        add(traits, Trait.TAKES_ID, takesId(step));
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);
         add(traits, Trait.REFUSES, refusals.canRefuse(step, code, services, asks != Count.NEVER));
         add(traits, Trait.RESULTS_ARE_RECORDED, any(resultHandlers, MethodEffects::changesField));
-        // A step needs its id only as the idempotency key of a request.
-        add(
-                traits,
-                Trait.HAS_EFFECT,
-                takesId(step)
-                        || !services.isEmpty()
-                        || any(
-                                methods,
-                                each -> each.usesActors()
-                                        || each.sendsDirectly()
-                                        || (takesContext && each.isExternal())));
         return traits;
     }
 

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -260,10 +259,9 @@ public final class TypeReader {
             };
         }
 
-        /** javac 21 calls an unresolved class with type arguments {@code <any>}, which is not a valid name. */
         private TypeName unknown(String name) {
             known = false;
-            return ClassName.get("", SourceVersion.isName(name) ? name : "Unresolved");
+            return ClassName.get("", name);
         }
     }
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Class files are read instead of source text because they exist for Kotlin and for a superclass from another module,
- * and because every build produces equivalent ones. The methods of this class
- * throw a {@link RuntimeException} if the code can't be analyzed. Not thread-safe.
+ * and because every build produces equivalent ones. The methods of this class throw a {@link RuntimeException} if
+ * the code can't be analyzed. Not thread-safe.
  */
 public final class EscapeAnalysis {
     private final ActorCode code;

@@ -31,7 +31,6 @@ public final class ScheduleActorType extends ActorType<ScheduleActor, ScheduleAc
     private static final String STABLE_NAME = "casty.Schedule";
     private static final String CONSTRUCTOR = "java.lang.String name";
     private static final Duration IDLE = Duration.ofMinutes(10);
-    private static final int DEFAULTS = 3;
 
     public static final ScheduleActorType INSTANCE = new ScheduleActorType();
 
@@ -92,11 +91,6 @@ public final class ScheduleActorType extends ActorType<ScheduleActor, ScheduleAc
     @Override
     public Class<ScheduleActor> actorClass() {
         return ScheduleActor.class;
-    }
-
-    @Override
-    public int defaults() {
-        return DEFAULTS;
     }
 
     @Override

@@ -104,7 +104,11 @@ final class ActorListings {
 
     private List<ActorType<?, ?>> loadAll(List<ActorListing> listings) {
         requireCurrent(listings);
-        return listings.stream().map(ActorListing::generated).distinct().flatMap(this::load).toList();
+        return listings.stream()
+                .map(ActorListing::generated)
+                .distinct()
+                .flatMap(this::load)
+                .toList();
     }
 
     /** Throws an {@link IllegalStateException} if another version of Casty has generated the class of an actor. */

@@ -218,10 +218,7 @@ public final class MemoryLog implements LogStore {
 
     private Positions restart(Projector projection) {
         var positions = new Positions(
-                projection.emitters(),
-                projection.handledEvents(),
-                new long[projection.partitions()],
-                end());
+                projection.emitters(), projection.handledEvents(), new long[projection.partitions()], end());
         projections.put(projection.name(), positions);
         return positions;
     }

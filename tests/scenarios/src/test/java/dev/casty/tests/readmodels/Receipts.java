@@ -105,7 +105,11 @@ final class Receipts {
     }
 
     static Projector declared(Projector keyed, String key, int partitions) {
-        return new Projector(GeneratedCode.VERSION, keyed.name(), partitions, keyed.emitters().toArray(String[]::new)) {
+        return new Projector(
+                GeneratedCode.VERSION,
+                keyed.name(),
+                partitions,
+                keyed.emitters().toArray(String[]::new)) {
             @Override
             public List<String> handledEvents() {
                 return keyed.handledEvents();

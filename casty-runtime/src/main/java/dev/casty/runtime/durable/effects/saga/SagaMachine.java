@@ -12,7 +12,6 @@ import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.SagaStep;
 import dev.casty.spi.SagaStep.Kind;
-import dev.casty.spi.SagaStep.Reach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -353,7 +352,7 @@ final class SagaMachine {
         return work.effect() == Effect.UNCERTAIN
                 && !work.hasFailedAttempt()
                 && isAtFinalStep()
-                && current().reach() == Reach.BOTH;
+                && current().reachesActors();
     }
 
     /** Withdrawing some of several calls could leave a step half done, which only an undo method repairs. */

@@ -84,7 +84,7 @@ final class UndoGuard {
 
     /** Whether the step can only have changed the outside world, so that its whole undo is about that. */
     private boolean isExternal(GeneratedRef to) {
-        return !step.maySendTo(to.getClass()) && requests.isEmpty();
+        return !step.reachesActors() && requests.isEmpty();
     }
 
     /** Decides about a call or a delivery to a durable actor. */
@@ -177,7 +177,7 @@ final class UndoGuard {
         var receiver = (ActorEndpoint) to.target();
         boolean mayReverseOwnRequest = (step.hasRequest() || step.hasService()) && !requests.concerns(to.path());
         boolean isForService = requests.mayHaveUsedService(receiver)
-                || (mayReverseOwnRequest && !step.maySendTo(to.getClass()) && Services.areProvidedTo(receiver));
+                || (mayReverseOwnRequest && !step.reachesActors() && Services.areProvidedTo(receiver));
         if (isForService && ReadOnlyUndo.succeeds(activation.turn.actor(), receiver, message)) {
             if (requests.mayHaveUsedService(receiver) && ReadOnlyUndo.mayReadState(to.actorType(), message)) {
                 reports.undoMayHaveMissedWork(step.name(), to.path());

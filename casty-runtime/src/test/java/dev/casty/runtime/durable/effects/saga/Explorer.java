@@ -8,7 +8,6 @@ import dev.casty.saga.SagaStatus;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.SagaProgress;
 import dev.casty.spi.SagaStep;
-import dev.casty.spi.SagaStep.Reach;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class Explorer {
             var step = this == AWAIT ? SagaStep.await(name, nothing) : SagaStep.step(name, name, nothing);
             step = hasUndo ? step.undo("-" + name, nothing) : step;
             step = is("OPTIONAL") ? step.optional() : is("FINAL") ? step.pointOfNoReturn() : step;
-            return step.reach(calls > 0 ? Reach.BOTH : Reach.EXTERNAL);
+            return calls > 0 ? step.withActors() : step;
         }
     }
 

@@ -80,7 +80,7 @@ class SagaMachineTest {
     @Test
     void aStepWhoseCallIsRefusedIsUndoneOnlyIfItHasMadeARequestToo() {
         for (boolean requests : new boolean[] {false, true}) {
-            var debit = step("debit").reach(SagaStep.Reach.BOTH).undo("refund", (id, message) -> {});
+            var debit = step("debit").withActors().undo("refund", (id, message) -> {});
             var machine = new SagaMachine(
                     new SagaPlan("saga", List.of(requests ? debit.requests() : debit), passed -> false), SagaState.NEW);
             machine.start();

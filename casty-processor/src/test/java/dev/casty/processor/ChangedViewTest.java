@@ -11,10 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The schema file records the code of a view and the version of the defaults. */
+/** The schema file records the code of a view. */
 @Slow
-class UnnoticedChangesTest {
-    private static final String DEFAULTS = "-Acasty.defaults=2";
+class ChangedViewTest {
     private static final String BILL = SchemaModule.actor("Bill", "@Keyed(\"bill\")", """
         static final int FEE = 30;
         static final int LIMIT = 500;
@@ -92,14 +91,5 @@ class UnnoticedChangesTest {
 
         assertThat(module.remarks(refactored)).isEmpty();
         assertThat(warnings(BILL)).hasSize(1);
-    }
-
-    @Test
-    void omittingTheOptionForTheDefaultsIsAWarningOnceTheFileHasIt() {
-        assertThat(module.text()).doesNotContain(":defaults");
-        assertThat(warnings(BILL, DEFAULTS, SchemaModule.UPDATE)).isEmpty();
-
-        assertThat(warnings(BILL, DEFAULTS)).isEmpty();
-        assertThat(warnings(BILL)).singleElement().asString().contains("CASTY-0233", DEFAULTS);
     }
 }
