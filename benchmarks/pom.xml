@@ -178,7 +178,6 @@
           <compilerArgs combine.children="append">
             <!-- Vert.x's classes refer to annotations that are not among its dependencies. -->
             <arg>-Xlint:-classfile</arg>
-            <arg>-Acasty.defaults=3</arg>
             <!-- No stored data outlives a run, so the schema file is temporary. -->
             <arg>-Acasty.schema=${project.build.directory}/casty.schema</arg>
             <arg>-Acasty.schema.update=true</arg>

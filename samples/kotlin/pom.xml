@@ -49,9 +49,6 @@
               <version>${casty.version}</version>
             </annotationProcessorPath>
           </annotationProcessorPaths>
-          <annotationProcessorArgs>
-            <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
-          </annotationProcessorArgs>
           <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
           <correctErrorTypes>true</correctErrorTypes>
           <mapDiagnosticLocations>true</mapDiagnosticLocations>
@@ -145,9 +142,6 @@
                   <sourceDirs>
                     <sourceDir>src/test/constructs</sourceDir>
                   </sourceDirs>
-                  <annotationProcessorArgs>
-                    <annotationProcessorArg>casty.defaults=3</annotationProcessorArg>
-                  </annotationProcessorArgs>
                 </configuration>
               </execution>
               <execution>

@@ -16,7 +16,6 @@
         <annotationProcessorPaths><path>
           <groupId>dev.casty</groupId><artifactId>casty-processor</artifactId><version>0.1.0-SNAPSHOT</version>
         </path></annotationProcessorPaths>
-        <compilerArgs><arg>-Acasty.defaults=3</arg></compilerArgs>
       </configuration>
     </plugin>
   </plugins></build>

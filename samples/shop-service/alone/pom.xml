@@ -32,7 +32,6 @@
             <path><groupId>dev.casty</groupId><artifactId>casty-processor</artifactId><version>${casty.version}</version></path>
             <path><groupId>dev.casty</groupId><artifactId>casty-lint</artifactId><version>${casty.version}</version></path>
           </annotationProcessorPaths>
-          <compilerArgs><arg>-Acasty.defaults=3</arg></compilerArgs>
         </configuration>
       </plugin>
       <!-- Builds an executable jar. -->

@@ -36,12 +36,14 @@ class SchemaGateTest {
         gate.Member takes gate.Ping: gate.Ping
         gate.Member${'$'}Closed has reason: String
         gate.Member${'$'}Closed has since: int
+        gate.Member:defaults version 3
         gate.Migrated answers gate.Ping: void
         gate.Migrated keeps first: String
         gate.Migrated keeps last: String
         gate.Migrated needs ()
         gate.Migrated takes gate.Ping: gate.Ping
         gate.Migrated version 2
+        gate.Migrated:defaults version 3
     """.trimIndent()
 
     private fun check(schema: String, kind: Kind = Kind.ERROR, update: Boolean = true): List<String> {

@@ -83,9 +83,7 @@ public final class CompileTime {
 
     private double withProcessor(List<Path> sources, Path generated) throws IOException {
         var path = System.getProperty("java.class.path");
-        return compile(
-                sources,
-                List.of("-proc:full", "-Acasty.defaults=3", "-processorpath", path, "-s", generated.toString()));
+        return compile(sources, List.of("-proc:full", "-processorpath", path, "-s", generated.toString()));
     }
 
     private double withoutProcessor(List<Path> sources) throws IOException {

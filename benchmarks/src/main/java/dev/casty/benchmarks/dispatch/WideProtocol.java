@@ -81,8 +81,8 @@ public record WideProtocol(ActorSpec<?> spec, Object[] messages) {
         var path = System.getProperty("java.class.path");
         var output = new StringWriter();
         try (var files = javac.getStandardFileManager(null, Locale.ROOT, null)) {
-            var options = new ArrayList<>(List.of(
-                    "-proc:full", "-Acasty.defaults=3", "-cp", path, "-processorpath", path, "-d", folder.toString()));
+            var options = new ArrayList<>(
+                    List.of("-proc:full", "-cp", path, "-processorpath", path, "-d", folder.toString()));
             if (!javac.getTask(output, files, null, options, null, files.getJavaFileObjects(file))
                     .call()) {
                 throw new IllegalStateException(output.toString());

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
 /** Does what {@link RecordTill} does, with operations. */
-@Actor(methods = true, defaults = 3)
+@Actor(methods = true)
 final class MethodTill {
     private int total;
 

@@ -4,7 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 
 /** Keeps a total that is small enough to be boxed without an allocation. */
-@Actor(defaults = 3)
+@Actor
 final class RecordTill {
     record Add(int cents) {}
 

@@ -63,7 +63,7 @@ final class WalletRelease extends URLClassLoader {
     private static WalletRelease compile(Path folder, String source) throws IOException {
         var file = Files.writeString(Files.createDirectories(folder).resolve("Deposits.java"), source);
         var path = System.getProperty("java.class.path");
-        String[] options = {"-proc:full", "-Acasty.defaults=3", "-cp", path, "-d", folder.toString(), file.toString()};
+        String[] options = {"-proc:full", "-cp", path, "-d", folder.toString(), file.toString()};
         var output = new ByteArrayOutputStream();
         if (ToolProvider.getSystemJavaCompiler().run(System.in, output, output, options) != 0) {
             throw new IllegalStateException(output.toString(Charset.defaultCharset()));

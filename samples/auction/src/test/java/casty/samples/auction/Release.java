@@ -92,14 +92,7 @@ record Release(String classPath) {
                 .collect(Collectors.joining(File.pathSeparator));
         FileSystemUtils.copyRecursively(Path.of("src/main/resources"), classes);
         var arguments = new ArrayList<>(List.of(
-                "-proc:full",
-                "-parameters",
-                "-Acasty.defaults=3",
-                "-Acasty.schema.update=true",
-                "-cp",
-                libraries,
-                "-d",
-                classes.toString()));
+                "-proc:full", "-parameters", "-Acasty.schema.update=true", "-cp", libraries, "-d", classes.toString()));
         try (var sources = Files.newDirectoryStream(folder, "*.java")) {
             sources.forEach(each -> arguments.add(each.toString()));
         }

@@ -45,7 +45,6 @@ record Releases(String first, String canary, String last) {
         var arguments = new ArrayList<>(List.of(
                 "-proc:full",
                 "-parameters",
-                "-Acasty.defaults=3",
                 "-Acasty.schema=" + schema,
                 "-Acasty.schema.update=true",
                 "-cp",

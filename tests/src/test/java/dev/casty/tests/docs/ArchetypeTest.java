@@ -56,9 +56,9 @@ class ArchetypeTest {
 
     @ParameterizedTest
     @EnumSource
-    void theBuildHasTheSafeDefaultsAndTheLintPlugin(Archetype archetype) throws IOException {
+    void theBuildHasTheSchemaPropertyAndTheLintPlugin(Archetype archetype) throws IOException {
         assertThat(archetype.generate(PACKAGE).get("pom.xml"))
-                .contains("<arg>-Acasty.defaults=3</arg>", "<casty.schema.update>false<")
+                .contains("<casty.schema.update>false<")
                 .containsSubsequence("<annotationProcessorPaths>", "casty-lint", "</annotationProcessorPaths>");
     }
 

@@ -125,6 +125,7 @@ class ReferenceTest {
             var name = "@" + simple(annotation);
             var elements = Stream.of(Class.forName(annotation).getDeclaredMethods())
                     .map(Method::getName)
+                    .filter(element -> !element.equals("defaults")) // accepted, but has no effect
                     .toList();
             var inRow = find("`(\\w+)`:", rows.get(name).getLast());
             var described = inRow.isEmpty() && !elements.isEmpty()
@@ -169,6 +170,7 @@ class ReferenceTest {
         var options = ServiceLoader.load(Processor.class).stream()
                 .filter(processor -> processor.type().getName().startsWith("dev.casty."))
                 .flatMap(processor -> processor.get().getSupportedOptions().stream())
+                .filter(option -> !option.equals("casty.defaults")) // accepted, but has no effect
                 .collect(Collectors.toSet());
 
         assertThat(Tables.of(page, "Compiler options").keySet())
