@@ -18,6 +18,7 @@ import dev.casty.journal.tool.syntax.Arguments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,8 @@ class BackupTest {
             var command = Arguments.parse(LiveSyntax.spec(), args, parsed -> new LiveCommand(parsed, environment));
             int status = command.run(new PrintStream(out, true, StandardCharsets.UTF_8));
             return out.toString(StandardCharsets.UTF_8) + "exit status " + status;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
