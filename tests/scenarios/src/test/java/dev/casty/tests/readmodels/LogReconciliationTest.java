@@ -94,7 +94,7 @@ class LogReconciliationTest {
         }
     }
 
-    /** An earlier release doesn't notice a move, and the retention of another class may have freed the id. */
+    /** An event was logged before the move was noticed, with an id that the retention of another class had freed. */
     @Test
     void aProjectionIsSuspendedIfAnEventIsYoungerThanTheEndOfTheLog() {
         sellThreeAndStop();
