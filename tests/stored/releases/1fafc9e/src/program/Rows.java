@@ -8,7 +8,9 @@ import java.sql.SQLException;
 import java.util.List;
 import shop.World;
 
-/** The rows of {@code @Queryable} actors. A rewritten row must have its old form, so that users' queries keep working. */
+/**
+ * The rows of {@code @Queryable} actors. A rewritten row must have its old form, so that users' queries keep working.
+ */
 public final class Rows {
     private static final String ROWS =
             "SELECT concat_ws(' ', key, type, behavior, state - 'touched') FROM casty_state ORDER BY key";

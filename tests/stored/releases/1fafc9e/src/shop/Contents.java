@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a reader must find in each journal. A stored reminder has been due since 2001, or is due in 2200. The one that repeats since 2001 has an interval of 140 years, so it fires exactly once. */
+/**
+ * What a reader must find in each journal. A stored reminder has been due since 2001, or is due in 2200. The one that
+ * repeats since 2001 has an interval of 140 years, so it fires exactly once.
+ */
 final class Contents {
     static final Instant FAR = Instant.parse("2200-01-01T00:00:00.123Z");
     static final Duration WEEK = Duration.ofDays(7);
@@ -41,7 +44,7 @@ final class Contents {
         return actor(name, spec, ClusterScope.replicas(3));
     }
 
-    /** The diaries that have reminders of the past. */
+    /** Returns the scopes of the diaries with overdue reminders. */
     private Map<String, ClusterScope> scopes() {
         return !isCluster
                 ? Map.of("diary", ClusterScope.cluster())
@@ -146,7 +149,7 @@ final class Contents {
                     tokens.getFirst() > 0 && tokens.getLast() > tokens.getFirst());
         }
 
-        // What is delivered now comes behind what was. So nothing came twice, and dead letters stay dead.
+        // New deliveries arrive after any repetition of the old ones, and after any revived dead letter.
         send("cart", "stock", 40);
         send("hasty", "last", 41);
         send("author", "press", 42);
@@ -187,7 +190,7 @@ final class Contents {
         }
     }
 
-    /** A handler may run again in a cluster, if its change did not count. The states say what has counted. */
+    /** Drops repetitions, because a handler in a cluster runs again if its change wasn't committed. */
     private static List<String> once(List<String> seen) {
         return seen.stream().distinct().toList();
     }

@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Has reminders. Whoever wakes it has to know the arguments of its constructor. */
+/** Has reminders, which can wake it only with its stored constructor arguments. */
 @Actor
 @Durable
 public final class Diary {
-    /** Once, if the interval is zero. */
+    /** Sets a reminder, which fires once if the interval is zero. */
     public record Remind(String name, Instant at, Duration interval, int number) {}
 
     public record Ring(Sample sample) {}
 
-    /** Answered with whether there was such a reminder when it was first said {@code when}. */
+    /** The reply tells whether the reminder existed at the first request with this {@code when}. */
     public record Cancel(String name, String when) {}
 
     public record Read() {}
 
-    /** Answered with the fencing token of the last {@link Remind}, and that of now. */
+    /** The reply has the fencing token of the last {@link Remind}, and the current one. */
     public record Tokens() {}
 
     private final String owner;
@@ -50,7 +50,6 @@ public final class Diary {
 
     @On
     void ring(Ring ring, DiaryContext ctx) {
-
         rung.add(ring.sample().checked());
         world.seen.add(
                 ctx.self().path() + " " + owner + " " + colour.map(Enum::name).orElse("-") + " " + rung.getLast());

@@ -4,7 +4,10 @@ import dev.casty.annotation.*;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records every delivery, including repetitions. The stored negative numbers are dead letters, and those from 100 on are stashed. */
+/**
+ * Records every delivery, including repetitions. The stored negative numbers are dead letters, and those from 100 on
+ * are stashed.
+ */
 @Actor
 @Durable
 public final class Receiver {

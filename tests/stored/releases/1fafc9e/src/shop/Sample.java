@@ -11,7 +11,7 @@ import java.net.URI;
 import java.time.*;
 import java.util.*;
 
-/** Something of each kind. A journal says of each value as what it was written, and each kind has its own way to say that. */
+/** A value of each kind, because the journal stores a different type signature for each. */
 public record Sample(int number, Numbers numbers, Times times, Containers containers, Others others) {
     public record Numbers(
             boolean truth,
@@ -164,7 +164,7 @@ public record Sample(int number, Numbers numbers, Times times, Containers contai
                         Currency.getInstance("CHF")));
     }
 
-    /** Its number, if all in it is as {@link #of} has made it. */
+    /** Returns its number if all components are as {@link #of} created them. */
     public String checked() {
         return Text.of(this).equals(Text.of(of(number))) ? "" + number : "another sample: " + Text.of(this);
     }

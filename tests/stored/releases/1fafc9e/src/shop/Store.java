@@ -8,7 +8,7 @@ import dev.casty.annotation.StableName;
 import java.math.BigDecimal;
 import java.util.*;
 
-/** Values of each kind, collections that record their edits, snapshots, an entry in pieces, and a behaviour. */
+/** Values of each kind, collections that record their edits, snapshots, an entry in pieces, and a behavior. */
 @Actor
 @Durable
 public final class Store {
@@ -111,7 +111,7 @@ public final class Store {
         }
     }
 
-    /** What one says that was never in a journal. */
+    /** Returns the description of a plain instance that has had the same steps. */
     static String expected() {
         var store = new Store();
         for (int n = 1; n <= STEPS; n++) {

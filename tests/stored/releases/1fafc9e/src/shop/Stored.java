@@ -21,7 +21,6 @@ import program.Rows;
 
 /** Checks the {@link Contents} of each journal. In {@code stopped}, an operator has resent a dead letter. */
 public final class Stored {
-
     private Stored() {}
 
     static void main(String[] args) {

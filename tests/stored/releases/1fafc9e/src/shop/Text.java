@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 
-/** All that is in a value, with the classes of its leaves. Sets and maps are sorted. */
+/** Describes a value completely, with the classes of its leaves. Sets and maps are sorted. */
 final class Text {
     private Text() {}
 

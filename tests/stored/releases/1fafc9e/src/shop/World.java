@@ -7,12 +7,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Lets a check see what actors have done without activating them. */
 public final class World {
-    /** What actors have done, so that it can be seen without asking them. */
+    /** What the actors have done, each entry after its actor's path. */
     public final List<String> seen = new CopyOnWriteArrayList<>();
-    /** The ids of the deliveries that have come, by their numbers. */
+    /** The ids of the received deliveries, by their numbers. */
     public final Map<Integer, String> ids = new ConcurrentSkipListMap<>();
 
-    /** What the actor of this path has done. */
+    /** Returns what the actor with this path has done. */
     public List<String> of(String path) {
         return seen.stream()
                 .map(each -> each.replaceAll("[a-z0-9-]+:/\\$?", "/")) // in a cluster a path may begin with a scope

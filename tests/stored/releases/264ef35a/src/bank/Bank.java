@@ -10,7 +10,10 @@ public record Bank(ActorSystem system) {
         return WalletRef.of(system, name);
     }
 
-    /** Moves money in a transaction, and returns its replies. The credit comes first and in two parts, so that a refusal has something to undo. */
+    /**
+     * Moves money in a transaction, and returns its replies. The credit comes first and in two parts, so that a refusal
+     * has something to undo.
+     */
     public String move(String id, String from, String to, long cents) {
         return system.transaction(wallet(from), wallet(to))
                 .once(id)

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/** One topic of the stored data. Everything that a reader does is idempotent, and is repeated until it has an answer. */
+/**
+ * One topic of the stored data. Everything that a reader does is idempotent, and is repeated until it has an answer.
+ */
 abstract class Contents {
     /** {@code then} has the facts that the writing process has recorded. */
     record Store(ActorSystem system, World world, String place, Map<String, String> then) {}

@@ -19,7 +19,6 @@ public final class Mailer {
     @On
     @Limit(name = "mail", starts = 10_000)
     void mail(Mail order) {
-
         world.add("letters", "" + number);
     }
 }

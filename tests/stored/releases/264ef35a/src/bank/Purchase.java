@@ -23,7 +23,6 @@ public abstract class Purchase {
 
     @Step(undo = "refund")
     void pay(PurchaseContext ctx, StepId id, @Provided World world) {
-
         new Bank(ctx.system()).move(id.toString(), name + "_buyer", name + "_seller", 30);
     }
 

@@ -2,7 +2,10 @@ package bank;
 
 import static dev.casty.tests.stored.reader.Check.soon;
 
-/** Senders that are parked for a limit. They also fill the memory budget, so that other actors are passivated between their retries. */
+/**
+ * Senders that are parked for a limit. They also fill the memory budget, so that other actors are passivated between
+ * their retries.
+ */
 final class StoredBacklog extends Contents {
     private static final int LETTERS = 430;
 

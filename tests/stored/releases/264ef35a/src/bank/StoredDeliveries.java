@@ -8,7 +8,10 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
 import java.util.List;
 
-/** Deliveries that are failing, refused, or handled without a confirmation; the effects of a transaction; and the refusal of a call. */
+/**
+ * Deliveries that are failing, refused, or handled without a confirmation; the effects of a transaction; and the
+ * refusal of a call.
+ */
 final class StoredDeliveries extends Contents {
     StoredDeliveries(Store store) {
         super(store);

@@ -2,7 +2,10 @@ package bank;
 
 import java.util.List;
 
-/** Request ids, stored refusals and the results of transactions. Each is repeated when running it again would give another answer. */
+/**
+ * Request ids, stored refusals and the results of transactions. Each is repeated when running it again would give
+ * another answer.
+ */
 final class StoredRequests extends Contents {
     private static final List<String> ODD_IDS = List.of("Zürich", "a\\u0041", "aA", "\uD83D\uDE00", "x".repeat(256));
 

@@ -4,7 +4,10 @@ import static dev.casty.tests.stored.reader.Check.patiently;
 
 import java.util.List;
 
-/** Fields and a component that the earlier application lacks. They survive its snapshots, and its erasure removes only the sensitive one. */
+/**
+ * Fields and a component that the earlier application lacks. They survive its snapshots, and its erasure removes only
+ * the sensitive one.
+ */
 final class StoredUnknowns extends Contents {
     private static final List<String> NAMES = List.of("kept", "erased", "later", "exported");
 

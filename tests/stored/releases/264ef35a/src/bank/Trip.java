@@ -4,7 +4,10 @@ import dev.casty.annotation.*;
 import dev.casty.saga.StepId;
 import java.util.List;
 
-/** A saga of external steps. In its script, {@code hold:STEP} failed a step while the data was written, and {@code refuse:STEP} refuses it. */
+/**
+ * A saga of external steps. In its script, {@code hold:STEP} failed a step while the data was written, and {@code
+ * refuse:STEP} refuses it.
+ */
 @Saga(refusals = Declined.class)
 @Keyed("trip")
 @RequestRetention(time = "62000d")

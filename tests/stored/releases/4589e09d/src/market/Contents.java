@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a reader must find in each journal, and how its pending work must end. Every stored deadline is in 2020 or after 2189.
+ * What a reader must find in each journal, and how its pending work must end. Every stored deadline is in 2020 or after
+ * 2189.
  *
  * @param then the ids that the writer's handlers saw
  * @param defaults the version of the defaults with which the writer was compiled
@@ -48,7 +49,9 @@ record Contents(Market market, Map<String, String> then, int defaults) {
         }
     }
 
-    /** Returns the work that is pending in the data. Version 1 has given up the delivery to the wallet that was down. */
+    /**
+     * Returns the work that is pending in the data. Version 1 has given up the delivery to the wallet that was down.
+     */
     static String[] pending(int defaults) {
         return Stream.of(
                         "delivery-down",
@@ -123,7 +126,10 @@ record Contents(Market market, Map<String, String> then, int defaults) {
                 patiently(saver::failedLogins));
     }
 
-    /** A delivery keeps the terms with which it was stored. With version 1's limit, it ends as a dead letter and lets the next one pass. */
+    /**
+     * A delivery keeps the terms with which it was stored. With version 1's limit, it ends as a dead letter and lets
+     * the next one pass.
+     */
     private void readLimitedAttempts() throws Exception {
         if (defaults == 1) {
             equal(

@@ -13,14 +13,18 @@ import dev.casty.annotation.Step;
 import dev.casty.saga.StepId;
 
 /**
- * A saga with a harmless step, a call, external steps and waits. The data of {@code defaults-1} and {@code defaults-2} was written without the
- * elements {@code undo = "nothing"} and {@code pointOfNoReturn}, so the compiler judged {@code quote} and {@code charge} by their bodies.
+ * A saga with a harmless step, a call, external steps and waits. The data of {@code defaults-1} and {@code defaults-2}
+ * was written without the elements {@code undo = "nothing"} and {@code pointOfNoReturn}, so the compiler judged {@code
+ * quote} and {@code charge} by their bodies.
  */
 @Saga(refusals = Declined.class)
 @Keyed("shipment")
 @RequestRetention(time = "62000d")
 abstract class Shipment {
-    /** {@code fail:STEP} fails a step while the data is written, and {@code refuse:STEP} refuses it until the world is repaired. */
+    /**
+     * {@code fail:STEP} fails a step while the data is written, and {@code refuse:STEP} refuses it until the world is
+     * repaired.
+     */
     record Order(String script) {}
 
     record Confirm() {}

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts with 100 cents. While the data is written, the wallet {@code down} fails, and those named {@code blocked…} block. */
+/**
+ * Starts with 100 cents. While the data is written, the wallet {@code down} fails, and those named {@code blocked…}
+ * block.
+ */
 @Actor(methods = true, refusals = Declined.class)
 @Durable
 @Keyed("wallet")

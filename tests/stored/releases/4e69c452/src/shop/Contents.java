@@ -32,7 +32,10 @@ abstract class Contents {
     /** Runs in the first process, which is then killed. */
     abstract void read() throws Exception;
 
-    /** Runs in the next process, with the earlier version of the application. It finds what a conversion of the data has kept only in memory. */
+    /**
+     * Runs in the next process, with the earlier version of the application. It finds what a conversion of the data has
+     * kept only in memory.
+     */
     abstract void reread() throws Exception;
 
     final void hasFacts(String... names) throws Exception {

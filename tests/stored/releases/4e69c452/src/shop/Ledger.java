@@ -29,7 +29,6 @@ public final class Ledger {
 
     @On
     void post(Post order) {
-
         posted.add(order.number());
     }
 

@@ -4,7 +4,10 @@ import dev.casty.ActorSystem;
 import dev.casty.annotation.*;
 import java.util.List;
 
-/** Has a migration that can be rolled back to the class in {@code reread}, and a new view whose backfill is stored unfinished. */
+/**
+ * Has a migration that can be rolled back to the class in {@code reread}, and a new view whose backfill is stored
+ * unfinished.
+ */
 @Actor
 @Durable
 @Queryable
@@ -38,7 +41,6 @@ public final class Order {
 
     @View
     Row row() {
-
         return new Row(total);
     }
 

@@ -6,7 +6,10 @@ import dev.casty.tests.stored.reader.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** A projection whose stored partitions are at different positions: one has failed at the number 100, and the others were stopped later. */
+/**
+ * A projection whose stored partitions are at different positions: one has failed at the number 100, and the others
+ * were stopped later.
+ */
 @Projection(value = "sales", of = Till.class, partitions = 3)
 @Ignores(Till.Closed.class)
 public record Sales(World world) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Checks all {@link Contents} of each journal. A single process reads the switched tables, which a cluster wrote last. */
+/**
+ * Checks all {@link Contents} of each journal. A single process reads the switched tables, which a cluster wrote last.
+ */
 public final class Stored {
     private Stored() {}
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waiting calls, the new kinds of deliveries, and open channels whose last confirmation is lost. The senders of those repeat a message that has
- * been handled, so a receiver that has lost its marks handles it twice.
+ * Waiting calls, the new kinds of deliveries, and open channels whose last confirmation is lost. The senders of those
+ * repeat a message that has been handled, so a receiver that has lost its marks handles it twice.
  */
 final class StoredChannels extends Contents {
     private static final int SENDERS = 20;

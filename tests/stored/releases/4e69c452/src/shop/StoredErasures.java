@@ -16,7 +16,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** Erased actors, an erasure that waits for a delivery, and an actor that the reader erases. All erased values start with {@link #SECRET}. */
+/**
+ * Erased actors, an erasure that waits for a delivery, and an actor that the reader erases. All erased values start
+ * with {@link #SECRET}.
+ */
 final class StoredErasures extends Contents {
     static final String SECRET = "secret-of-";
 
@@ -71,7 +74,9 @@ final class StoredErasures extends Contents {
         });
     }
 
-    /** Searches all tables or files, whatever they are, so that a copy which a conversion has left behind is found too. */
+    /**
+     * Searches all tables or files, whatever they are, so that a copy which a conversion has left behind is found too.
+     */
     private List<String> placesWithSecrets() throws Exception {
         var found = new ArrayList<String>();
         if (isDatabase) {

@@ -7,7 +7,10 @@ import dev.casty.saga.GetStatus;
 import dev.casty.saga.SagaStatus;
 import java.util.Optional;
 
-/** Three exhausted limits, each with work that waits: for a killed process's permits, for the next day, and for the next century. */
+/**
+ * Three exhausted limits, each with work that waits: for a killed process's permits, for the next day, and for the next
+ * century.
+ */
 final class StoredLimits extends Contents {
     StoredLimits(Store store) {
         super(store);

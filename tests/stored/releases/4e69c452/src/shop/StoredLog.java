@@ -116,7 +116,10 @@ final class StoredLog extends Contents {
         equal("audit", expected, report("audit"));
     }
 
-    /** Returns each emitter with the numbers that a projection has applied. The table has no unique key, so a repeated event shows. */
+    /**
+     * Returns each emitter with the numbers that a projection has applied. The table has no unique key, so a repeated
+     * event shows.
+     */
     private List<String> report(String projection) throws Exception {
         return sql.run("SELECT emitter || ' [' || string_agg(number::text, ', ' ORDER BY id) || ']' FROM report"
                 + " WHERE projection = '" + projection + "' GROUP BY emitter ORDER BY emitter COLLATE \"C\"");

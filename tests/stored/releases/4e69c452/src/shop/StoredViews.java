@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** A complete view, a view whose backfill is unfinished, and states that {@code @Revert} keeps in their earlier version. */
+/**
+ * A complete view, a view whose backfill is unfinished, and states that {@code @Revert} keeps in their earlier version.
+ */
 final class StoredViews extends Contents {
     StoredViews(Store store) {
         super(store);
@@ -87,7 +89,7 @@ final class StoredViews extends Contents {
                 Map.of(1, 4L),
                 () -> system.inspector()
                         .operations()
-                        .checkMigration("Order", progress -> {})
+                        .checkMigration("Order", _ -> {})
                         .join()
                         .versions());
         if (isDatabase) {

@@ -15,8 +15,9 @@ import java.util.List;
 @RequestRetention(time = "62000d")
 public abstract class Trip {
     /**
-     * The script's words turn conditional steps on. {@code hold:STEP} made a step fail while the data was written, {@code fail:STEP} makes it
-     * fail always, and {@code refuse:STEP} refuses it. {@code -STEP} is a step's undo method.
+     * The script's words turn conditional steps on. {@code hold:STEP} made a step fail while the data was written,
+     * {@code fail:STEP} makes it fail always, and {@code refuse:STEP} refuses it. {@code -STEP} is a step's undo
+     * method.
      */
     public record Plan(String script) {}
 

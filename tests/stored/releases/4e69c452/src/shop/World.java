@@ -8,7 +8,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Stands for external services. It lets a check see what actors have done in this process, without activating them. */
 public final class World {
-
     /** What handlers have seen. Delivery ids, event positions and page tokens are stored with the data. */
     public final Map<String, String> facts = new ConcurrentSkipListMap<>();
 
@@ -17,7 +16,7 @@ public final class World {
     private final Map<String, CopyOnWriteArrayList<String>> steps = new ConcurrentHashMap<>();
 
     void step(String saga, String step) {
-        steps.computeIfAbsent(saga, any -> new CopyOnWriteArrayList<>()).addIfAbsent(step);
+        steps.computeIfAbsent(saga, _ -> new CopyOnWriteArrayList<>()).addIfAbsent(step);
     }
 
     /** Returns the steps of a saga that have succeeded in this process, without repetitions. */

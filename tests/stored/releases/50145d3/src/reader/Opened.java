@@ -9,7 +9,6 @@ import java.util.function.Function;
 
 /** A system on a stored journal. */
 public final class Opened implements AutoCloseable {
-
     private final String name;
     private final ActorSystem system;
 

@@ -28,7 +28,10 @@ import state.ShapesRef;
 import state.Values;
 import state.ValuesRef;
 
-/** Checks the whole state of each actor in the journals of single processes. Some actors are then changed and read again, from old and new entries together. */
+/**
+ * Checks the whole state of each actor in the journals of single processes. Some actors are then changed and read
+ * again, from old and new entries together.
+ */
 public final class Read {
     private Read() {}
 

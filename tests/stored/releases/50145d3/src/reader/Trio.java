@@ -17,7 +17,7 @@ public final class Trio {
     private static final Map<String, Integer> FIRST_PORTS = Map.of("stopped", 27101, "killed-cluster", 27111);
 
     private static final String LEDGER = "{b1=1, a2=2, b3=3, a4=4, b5=5} [a, b] 0.15 for [b1, a2, b3, a4, b5]\n";
-    /** The state of its child is the child's own. */
+    /** Deleting an actor's state leaves that of its child. */
     private static final String DELETED = "{} [] 0.01 for [x1]\n";
 
     private Trio() {}

@@ -35,7 +35,6 @@ public final class Agency {
 
     @On
     void book(Book order, ReplyTo<String> replyTo) {
-
         booked.add(order.number());
         switch (order.reply()) {
             case NOW, DOWN -> replyTo.send("ticket " + order.number());

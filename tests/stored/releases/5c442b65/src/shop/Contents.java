@@ -29,7 +29,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a reader must find in each journal. Every stored deadline, reminder and retention period ends in 2020 or after 2190. Effects with numbers from 100 on were pending. */
+/**
+ * What a reader must find in each journal. Every stored deadline, reminder and retention period ends in 2020 or after
+ * 2190. Effects with numbers from 100 on were pending.
+ */
 public record Contents(ActorSystem system, World world) {
     private static final String ODD_KEY = "a/b 50%,ü";
     private static final String ORDER = "/order-Paris%2C TX,-7,web,00000000-0000-0001-0000-000000000002,";

@@ -5,7 +5,9 @@ import dev.casty.tests.stored.reader.StoredJournal;
 import dev.casty.tests.stored.reader.Tool;
 import java.util.Map;
 
-/** Checks the {@link Contents} of each journal. In {@code stopped}, the exported state first replaces the stored one. */
+/**
+ * Checks the {@link Contents} of each journal. In {@code stopped}, the exported state first replaces the stored one.
+ */
 public final class Stored {
     private Stored() {}
 

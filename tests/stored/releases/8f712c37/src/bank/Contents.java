@@ -11,7 +11,9 @@ import dev.casty.tests.stored.reader.Check;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** One topic of the stored data. Everything that a reader does is idempotent, and is repeated until it has an answer. */
+/**
+ * One topic of the stored data. Everything that a reader does is idempotent, and is repeated until it has an answer.
+ */
 abstract class Contents {
     /** {@code then} has the facts that the writing process has recorded. */
     record Store(ActorSystem system, World world, Map<String, String> then) {}

@@ -10,7 +10,10 @@ import java.util.*;
 @Keyed("depot")
 @RequestRetention(time = "62000d")
 public final class Depot {
-    /** Round 0 fills the collections. Each later one adds, replaces and removes a few elements, which is too little for a snapshot. */
+    /**
+     * Round 0 fills the collections. Each later one adds, replaces and removes a few elements, which is too little for
+     * a snapshot.
+     */
     public record Edit(int round) {}
 
     public record Read() {}

@@ -4,7 +4,10 @@ import dev.casty.annotation.*;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has a handler that Casty may repeat. It pays 10 cents to the wallet or tab of the same name, and then needs an external service. */
+/**
+ * Has a handler that Casty may repeat. It pays 10 cents to the wallet or tab of the same name, and then needs an
+ * external service.
+ */
 @Actor
 @Durable
 @Keyed("employer")

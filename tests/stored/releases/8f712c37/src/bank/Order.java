@@ -2,7 +2,9 @@ package bank;
 
 import java.util.List;
 
-/** Several actors store and send this record and its sealed type, so the processor generates one codec for all of them. */
+/**
+ * Several actors store and send this record and its sealed type, so the processor generates one codec for all of them.
+ */
 public record Order(String id, List<Line> lines) {
     public sealed interface Line {}
 

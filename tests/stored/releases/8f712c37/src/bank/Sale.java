@@ -5,7 +5,10 @@ import dev.casty.annotation.*;
 import dev.casty.saga.StepId;
 import java.util.List;
 
-/** A saga whose first step takes 10 cents each from the wallets NAME_first and NAME_second, with {@code once} asks. NAME_seller gets both. */
+/**
+ * A saga whose first step takes 10 cents each from the wallets NAME_first and NAME_second, with {@code once} asks.
+ * NAME_seller gets both.
+ */
 @Saga(refusals = Declined.class)
 @Keyed("sale")
 @RequestRetention(time = "62000d")

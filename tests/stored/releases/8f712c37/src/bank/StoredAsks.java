@@ -7,8 +7,8 @@ import bank.Employer.Way;
 import java.util.List;
 
 /**
- * Retried handlers that have made a {@code once} ask and then failed. A wallet still knows the id. A tab has forgotten it, so only the caller's
- * stored ask prevents a second payment.
+ * Retried handlers that have made a {@code once} ask and then failed. A wallet still knows the id. A tab has forgotten
+ * it, so only the caller's stored ask prevents a second payment.
  */
 final class StoredAsks extends Contents {
     private static final Wage TO_WALLET = new Wage(Way.ONCE, Order.of(1));

@@ -6,9 +6,11 @@ import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import java.util.List;
 
-/** In a single process on PostgreSQL: deliveries that were handled, but whose sender has put off storing that. They must not be handled again. */
+/**
+ * In a single process on PostgreSQL: deliveries that were handled, but whose sender has put off storing that. They must
+ * not be handled again.
+ */
 final class StoredBookkeeping extends Contents {
-
     StoredBookkeeping(Store store) {
         super(store);
     }

@@ -4,7 +4,10 @@ import static dev.casty.tests.stored.reader.Check.patiently;
 
 import java.util.stream.Stream;
 
-/** Transactions among three busy wallets, which share their commits in a single process. The writer was killed while more were queued. */
+/**
+ * Transactions among three busy wallets, which share their commits in a single process. The writer was killed while
+ * more were queued.
+ */
 final class StoredTransactions extends Contents {
     private static final int COUNT = 48;
 
