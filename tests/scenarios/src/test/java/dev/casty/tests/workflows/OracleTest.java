@@ -69,8 +69,10 @@ class OracleTest {
     }
 
     @Test
-    void aSagaMustNotWaitForAnOperatorIfItsAccountsKnowTheOutcome() {
-        assertViolates(Kind.NEEDLESS_WAIT, waiting(Phase.RUNNING, "step2", true)::checkWait);
+    void aSagaMustNotWaitForAnOperatorIfItsAccountsKnowThatTheStepIsDone() {
+        var status = new SagaStatus(Phase.RUNNING, "step2", List.of(), "", Instant.EPOCH);
+
+        assertViolates(Kind.NEEDLESS_WAIT, oracle(status, Map.of(DEBIT, 1, CREDIT, 1), true)::checkWait);
     }
 
     @Test
