@@ -131,7 +131,7 @@ abstract class Remittance(id: String) {
     @OnResult(Savings::class) fun changed(call: Savings.Change, result: Result<Void>) {}
 }
 
-/** Kotlin translations of programs that `CarelessProgramsTest` generates, with version 3 of the defaults. */
+/** Kotlin translations of programs that `CarelessProgramsTest` generates. */
 class CarelessTest {
     @Test
     fun `a delivered wage is paid once`() = simulate {
