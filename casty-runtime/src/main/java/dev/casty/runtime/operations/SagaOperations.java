@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,12 +42,8 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                 .thenComparing(Position::step);
     }
 
-    /** @param waitsFor why the saga needs an operator, empty if it doesn't, or null if its node doesn't report that */
-    private record Found(
-            String path,
-            Position position,
-            Instant since,
-            @Nullable String waitsFor) {
+    /** @param waitsFor why the saga needs an operator, or empty if it doesn't */
+    private record Found(String path, Position position, Instant since, String waitsFor) {
         static final Comparator<Found> ORDER =
                 Comparator.comparing(Found::since).thenComparing(Found::path);
 
@@ -61,7 +56,7 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                             saga.position.phase().name(),
                             saga.position.step(),
                             saga.since.toString(),
-                            Objects.requireNonNull(saga.waitsFor)));
+                            saga.waitsFor));
         }
 
         static Found read(Unpacker in) {
@@ -70,13 +65,11 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                     parts.get(0),
                     new Position(parts.get(1), SagaStatus.Phase.valueOf(parts.get(2)), parts.get(3)),
                     Instant.parse(parts.get(4)),
-                    parts.size() > 5 ? parts.get(5) : null);
+                    parts.get(5));
         }
 
-        void report(Consumer<SagaOverview.Waiting> waiting, Consumer<String> gaps) {
-            if (waitsFor == null && !position.step().isEmpty()) {
-                gaps.accept("a node of an earlier release doesn't report which of its sagas wait for an operator");
-            } else if (waitsFor != null && !waitsFor.isEmpty()) {
+        void report(Consumer<SagaOverview.Waiting> waiting) {
+            if (!waitsFor.isEmpty()) {
                 waiting.accept(new SagaOverview.Waiting(
                         path, position.actorType(), position.phase(), position.step(), waitsFor, since));
             }
@@ -91,7 +84,7 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                 .run(AdminWire.Call.SAGAS, "", Found::read, page -> {
                     for (var each : page) {
                         if (waiting != null) {
-                            each.report(waiting, gaps::add);
+                            each.report(waiting);
                         }
                         counts.merge(each.position(), 1L, Long::sum);
                         var first = oldest.computeIfAbsent(each.position(), any -> new TreeSet<>(Found.ORDER));

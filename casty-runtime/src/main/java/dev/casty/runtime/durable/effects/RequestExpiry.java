@@ -85,7 +85,7 @@ final class RequestExpiry {
         if (activation.system.mayWarnOfRetention(type.actorClass())) {
             var remedy = activation.persistence.lookups() == null
                     ? "Increase the count of @RequestRetention"
-                    : "With PostgreSQL table version 4, a class whose @RequestRetention has no count has no such limit";
+                    : "With PostgreSQL, a class whose @RequestRetention has no count has no such limit";
             activation.system.events().warn(type.actorClass(), activation.path + " " + problem + ". " + remedy);
         }
     }
