@@ -51,7 +51,7 @@ class StoredProgramsTest {
                         .as("the violations with the limit %s and the seed %d", limit, program.seed())
                         .isEmpty();
             }
-            program = program.withSeed(program.seed() + 2); // its parity selects the wire protocols
+            program = program.withSeed(program.seed() + 2); // the stored numbers of schedules assume this step
         }
     }
 }
