@@ -143,7 +143,7 @@ class OutdatedCodeTest {
 
     /** A compiler in this JVM would load today's processor from the class path. */
     private void compileWithPreviousRelease() throws Exception {
-        var release = Released.classPath("4589e09d", "runtime", "processor", "annotations");
+        var release = Released.classPath("runtime", "processor", "annotations");
         var source = Files.writeString(classes.resolve("Shop.java"), SHOP);
         var javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
         var compiler = new ProcessBuilder(

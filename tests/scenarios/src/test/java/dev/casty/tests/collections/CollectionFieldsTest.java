@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -155,35 +154,27 @@ class CollectionFieldsTest {
     }
 
     @Test
-    void preview5ReadsEverythingAfterAShutdownAndMisreadsNothingAfterACrash(@TempDir Path temp) throws Exception {
-        var reader = readerOfPreview5(Files.createDirectory(temp.resolve("classes")));
+    void thePreviousReleaseReadsEverythingAfterAShutdownOrACrash(@TempDir Path temp) throws Exception {
+        var reader = releasedReader(Files.createDirectory(temp.resolve("classes")));
         var expected = new ArrayList<String>();
-        var mayBeRefused = new HashSet<String>();
         try (var system = loader.as(ActorSystem.builder().journal(FileJournal.at(temp.resolve("closed")))::build)) {
             for (var kind : ElementKind.values()) {
                 for (int field = 0; field < FIELDS; field++) {
                     var random = new Random(Seeds.first() * 1_000 + expected.size());
                     expected.add(kind + "-" + field + " "
                             + change(shelf(system, kind, field), new RandomChanges(kind, field, random), random));
-                    var declared = Declaration.ALL.get(field).declared();
-                    if (declared.matches(".*(Queue|Collection|Deque)")
-                            || declared.endsWith("Set") && !kind.hasValueEquality()) {
-                        mayBeRefused.add(kind + "-" + field + " refused");
-                    }
                 }
             }
             copy(temp.resolve("closed"), temp.resolve("crashed"));
         }
 
-        assertThat(reader.run(temp.resolve("closed").toString())
-                        .requireSuccess()
-                        .lines())
-                .containsExactlyElementsOf(expected);
-        assertThat(reader.run(temp.resolve("crashed").toString())
-                        .requireSuccess()
-                        .lines())
-                .hasSameSizeAs(expected)
-                .allMatch(each -> expected.contains(each) || mayBeRefused.contains(each));
+        for (var journal : List.of("closed", "crashed")) {
+            assertThat(reader.run(temp.resolve(journal).toString())
+                            .requireSuccess()
+                            .lines())
+                    .as(journal)
+                    .containsExactlyElementsOf(expected);
+        }
     }
 
     /** In reverse order, so that the mark of what is synced is older than the segments. */
@@ -198,8 +189,8 @@ class CollectionFieldsTest {
         }
     }
 
-    private static Jvm readerOfPreview5(Path classes) throws Exception {
-        var classPath = Released.classPath("264ef35a", "annotations", "runtime", "processor");
+    private static Jvm releasedReader(Path classes) throws Exception {
+        var classPath = Released.classPath("annotations", "runtime", "processor");
         var arguments = new ArrayList<>(List.of("-proc:full", "-cp", classPath, "-d", classes.toString()));
         for (var each : sources.entrySet()) {
             arguments.add(Files.writeString(classes.resolve(each.getKey()), each.getValue())

@@ -1,7 +1,6 @@
 package dev.casty.tests.collections;
 
 import dev.casty.ActorSystem;
-import dev.casty.AskException;
 import dev.casty.journal.FileJournal;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -84,12 +83,8 @@ final class Shelves {
             for (var kind : ElementKind.values()) {
                 IntStream.range(0, Declaration.ALL.size()).forEach(field -> {
                     var name = kind + "-" + field;
-                    try {
-                        var shelf = spawn(Shelves.class.getClassLoader(), kind.name(), system, name);
-                        System.out.println(name + " " + shelf.run(each -> describe(each, field)));
-                    } catch (AskException e) {
-                        System.out.println(name + " refused");
-                    }
+                    var shelf = spawn(Shelves.class.getClassLoader(), kind.name(), system, name);
+                    System.out.println(name + " " + shelf.run(each -> describe(each, field)));
                 });
             }
         }

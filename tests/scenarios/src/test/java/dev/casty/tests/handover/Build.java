@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 /** The bank, compiled with one version of Casty. */
 record Build(String classPath) {
-    static final String RELEASE = "264ef35a";
 
     private static final Path SOURCES =
             Path.of("src/test/java", BankProcess.class.getPackageName().replace('.', '/'));
@@ -25,19 +24,22 @@ record Build(String classPath) {
         </configuration>
         """;
 
-    static Build current(Path folder, int defaults) throws IOException, InterruptedException {
+    static Build current(Path folder) throws IOException, InterruptedException {
         var casty = entries(".*(casty-(annotations|processor|runtime|postgres)|slf4j-api|jspecify|javapoet|netty-).*");
-        return compile(folder.resolve("current"), casty, defaults);
+        return compile(folder.resolve("current"), casty);
     }
 
+    /** The oracle expects the guarantees that the previous release gives only with version 3 of its defaults. */
     static Build released(Path folder) throws IOException, InterruptedException {
-        var casty = Released.classPath(RELEASE, "annotations", "processor", "runtime", "postgres");
-        return compile(folder.resolve(RELEASE), casty, 2);
+        var casty = Released.classPath("annotations", "processor", "runtime", "postgres");
+        return compile(folder.resolve("released"), casty, "-Acasty.defaults=3");
     }
 
-    private static Build compile(Path classes, String casty, int defaults) throws IOException, InterruptedException {
+    private static Build compile(Path classes, String casty, String... options)
+            throws IOException, InterruptedException {
         Files.writeString(Files.createDirectory(classes).resolve("logback.xml"), LOGGING);
-        var arguments = Stream.of("-proc:full", "-Acasty.defaults=" + defaults, "-cp", casty, "-d", classes.toString());
+        var arguments =
+                Stream.concat(Stream.of("-proc:full", "-cp", casty, "-d", classes.toString()), Stream.of(options));
         try (var sources = Files.list(SOURCES)) {
             Jvm.javac()
                     .run(Stream.concat(arguments, sources.map(Path::toString)).toArray(String[]::new))

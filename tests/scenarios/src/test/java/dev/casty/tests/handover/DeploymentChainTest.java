@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Deploys a bank again and again under a mixed load, with kills, pauses and cancellations. The seed determines the plans
  * and the customers, but not their interleaving. Latency is printed, and not asserted.
  *
- * <p>With {@code -Dcasty.released}, a third of the deployments go from or back to Preview 5, whose known faults are
- * only printed. {@code -Dcasty.deployments=REGEX} runs only the deployments of this version whose description has a match.
+ * <p>With {@code -Dcasty.released}, a third of the deployments go from or back to the previous release.
+ * {@code -Dcasty.deployments=REGEX} runs only the deployments of this version whose description has a match.
  */
 @Slow
 class DeploymentChainTest {
@@ -31,10 +31,8 @@ class DeploymentChainTest {
     void noReadIsStaleAndEveryPaymentArrivesOnce(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
         TestSchema.assumeInstalled();
         Seeds.once(seed -> {
-            int defaults = seed % 3 == 0 ? 2 : 3;
-            System.out.println(
-                    "This version uses defaults " + defaults + ". After a failure, the logs stay in " + folder);
-            try (var platform = new Platform(folder, defaults)) {
+            System.out.println("After a failure, the logs stay in " + folder);
+            try (var platform = new Platform(folder)) {
                 run(platform, new Random(seed));
             } finally {
                 deployments.forEach(each -> print(each.findings()));
@@ -82,7 +80,6 @@ class DeploymentChainTest {
     }
 
     private static void print(Findings findings) {
-        findings.knownFaults().forEach(each -> System.out.println("known fault of " + Build.RELEASE + " in " + each));
         findings.violations().forEach(each -> System.out.println("violation in " + each));
     }
 }

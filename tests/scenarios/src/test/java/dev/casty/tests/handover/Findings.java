@@ -21,8 +21,6 @@ final class Findings {
         WRONG_REPLY
     }
 
-    private static final Set<Kind> KNOWN_IN_RELEASE =
-            Set.of(Kind.STALE_READ, Kind.STRANDED, Kind.REPEATED_MAILS, Kind.REORDERED_MAILS);
     private static final int EXAMPLES = 3;
 
     private final Plan plan;
@@ -37,18 +35,7 @@ final class Findings {
     }
 
     synchronized List<String> violations() {
-        return found.keySet().stream()
-                .filter(each -> !isKnown(each))
-                .map(this::describe)
-                .toList();
-    }
-
-    synchronized List<String> knownFaults() {
-        return found.keySet().stream().filter(this::isKnown).map(this::describe).toList();
-    }
-
-    private boolean isKnown(Kind kind) {
-        return plan.versions() != Plan.Versions.CURRENT && KNOWN_IN_RELEASE.contains(kind);
+        return found.keySet().stream().map(this::describe).toList();
     }
 
     private String describe(Kind kind) {

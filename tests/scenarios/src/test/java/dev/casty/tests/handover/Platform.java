@@ -19,9 +19,9 @@ final class Platform implements AutoCloseable {
     private final Build current;
     private Build released;
 
-    Platform(Path folder, int defaults) throws IOException, InterruptedException {
+    Platform(Path folder) throws IOException, InterruptedException {
         this.folder = folder;
-        current = Build.current(folder, defaults);
+        current = Build.current(folder);
         Files.createFile(folder.resolve(Mails.FILE));
     }
 

@@ -35,8 +35,9 @@ public final class NodeProcess implements AutoCloseable {
     static NodeProcess start(Lab lab, int number, Path log, Site.Program program, List<String> arguments) {
         var command = new ArrayList<>(lab.launcher(number));
         var depth = "-Dcasty.depth=" + System.getProperty("casty.depth", "quick");
-        var jvm = Jvm.of(
-                program.classPath(), program.main().getName(), "-Xmx192m", "-Dmsgpack.universal-buffer=true", depth);
+        var options = new ArrayList<>(List.of("-Xmx192m", "-Dmsgpack.universal-buffer=true", depth));
+        options.addAll(program.options(number));
+        var jvm = Jvm.of(program.classPath(), program.main().getName(), options.toArray(String[]::new));
         command.addAll(jvm.command().command());
         command.addAll(arguments);
         try {

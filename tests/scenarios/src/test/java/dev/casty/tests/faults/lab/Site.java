@@ -32,6 +32,11 @@ public final class Site implements AutoCloseable {
             return System.getProperty("java.class.path");
         }
 
+        /** Returns further JVM options for a process on a host. */
+        default List<String> options(int number) {
+            return List.of();
+        }
+
         /**
          * Returns the command-line arguments.
          *

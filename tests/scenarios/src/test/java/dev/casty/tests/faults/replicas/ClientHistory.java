@@ -37,7 +37,6 @@ final class ClientHistory implements Site.Listener {
     private final List<Incident> incidents = new ArrayList<>();
     private final Set<String> ready = new HashSet<>();
     private final Set<String> left = new HashSet<>();
-    private final Set<String> shutOut = new HashSet<>();
     private final Map<String, Integer> quiet = new HashMap<>();
     /** The start time of the latest answered ask, per process. */
     private final Map<String, Long> served = new HashMap<>();
@@ -85,15 +84,8 @@ final class ClientHistory implements Site.Listener {
         }
     }
 
-    /** Allows the asks of a process to fail in any way. The replies that it does get are still checked. */
-    void shutOut(String process) {
-        shutOut.add(process);
-    }
-
     private void unavailable(String process, String problem) {
-        if (!shutOut.contains(process)) {
-            violations.add(process + ": " + problem);
-        }
+        violations.add(process + ": " + problem);
     }
 
     /** Records a client's wait for a reply, including retries. */

@@ -2,7 +2,7 @@ package dev.casty.tests.faults.replicas;
 
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.FileJournal;
-import dev.casty.journal.Journal;
+import dev.casty.postgres.PostgresJournal;
 import dev.casty.tests.faults.NodeLog;
 import dev.casty.tests.faults.Pace;
 import java.io.BufferedReader;
@@ -22,26 +22,32 @@ final class ReplicaNode {
     /** The node has left the cluster gracefully. */
     static final String LEFT = "LEFT";
 
+    private static final long POLL_MILLIS = 50;
+
     private ReplicaNode() {}
 
     /**
      * Takes the process name, the node number, the {@link Pace}, the journal directory or a JDBC URL, the duration of
      * the slow handler, and the hosts of all nodes, which are the founders unless they share a database.
      */
-    public static void main(String[] args) throws IOException, InterruptedException, ReflectiveOperationException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         var hosts = List.of(args).subList(5, args.length);
         var addresses = hosts.stream().map(each -> each + ":" + PORT).toArray(String[]::new);
+        var host = hosts.get(Integer.parseInt(args[1]));
         var builder = Pace.valueOf(args[2])
                 .builder()
-                .bindHost(hosts.get(Integer.parseInt(args[1])))
+                .bindHost(host)
+                .advertisedHost(host)
                 .port(PORT)
                 .joinTimeout(Duration.ofSeconds(60))
                 .insecure();
         var config = args[3].startsWith("jdbc:")
-                ? builder.journal(postgresJournal(args[3]))
+                ? builder.journal(PostgresJournal.at(args[3]))
                 : builder.seeds(addresses).founders(addresses).journal(FileJournal.at(Path.of(args[3])));
         try (var system = ClusterSystem.start(config.build())) {
-            Readiness.await(system);
+            while (!system.health().ready()) {
+                Thread.sleep(POLL_MILLIS);
+            }
             var clients = new Clients(system, args[0], Duration.parse(args[4]));
             NodeLog.write(NodeLog.READY, system.address());
             clients.start();
@@ -49,12 +55,6 @@ final class ReplicaNode {
             clients.end();
         }
         NodeLog.write(LEFT);
-    }
-
-    /** Uses reflection because this class is also compiled against a release that has no casty-postgres. */
-    private static Journal postgresJournal(String url) throws ReflectiveOperationException {
-        var type = Class.forName("dev.casty.postgres.PostgresJournal");
-        return (Journal) type.getMethod("at", String.class).invoke(null, url);
     }
 
     private static void executeCommands(Clients clients) throws IOException {

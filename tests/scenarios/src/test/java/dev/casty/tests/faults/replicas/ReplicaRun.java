@@ -8,6 +8,9 @@ import dev.casty.tests.faults.lab.Fault;
 import dev.casty.tests.faults.lab.Lab;
 import dev.casty.tests.faults.lab.Site;
 import dev.casty.tests.faults.lab.Step;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +43,7 @@ final class ReplicaRun implements Faults.Cluster {
     private final List<String> violations = new ArrayList<>();
     private String classPath = System.getProperty("java.class.path");
     private IntFunction<String> journals;
+    private boolean hasRelay;
     private int round;
     private long answered;
 
@@ -75,8 +79,13 @@ final class ReplicaRun implements Faults.Cluster {
         public List<String> arguments(String process, int number) {
             var journal = journals.apply(number);
             var arguments = new ArrayList<>(List.of(process, "" + number, pace.name(), journal, work.toString()));
-            IntStream.range(0, nodes).mapToObj(lab::host).forEach(arguments::add);
+            IntStream.range(0, nodes).forEach(each -> arguments.add(hasRelay ? hostName(each) : lab.host(each)));
             return arguments;
+        }
+
+        @Override
+        public List<String> options(int number) {
+            return hasRelay ? List.of("-Djdk.net.hosts.file=" + hostsFile(number)) : List.of();
         }
     }
 
@@ -90,6 +99,36 @@ final class ReplicaRun implements Faults.Cluster {
     ReplicaRun database(String url) {
         journals = number -> url;
         return this;
+    }
+
+    /**
+     * Keeps the first and the last process from connecting, so that the others must relay their messages. Neither can
+     * resolve the name of the other, which needs no privileges, unlike a fault of the network.
+     */
+    ReplicaRun relayed() {
+        hasRelay = true;
+        for (int node = 0; node < nodes; node++) {
+            var lines = new ArrayList<>(List.of("127.0.0.1 localhost"));
+            for (int other = 0; other < nodes; other++) {
+                if (Math.abs(node - other) < nodes - 1) {
+                    lines.add(lab.host(other) + " " + hostName(other));
+                }
+            }
+            try {
+                Files.write(hostsFile(node), lines);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return this;
+    }
+
+    private static String hostName(int number) {
+        return "node-" + number + ".test";
+    }
+
+    private Path hostsFile(int number) {
+        return folder.resolve("hosts-" + number);
     }
 
     @Override
@@ -131,12 +170,7 @@ final class ReplicaRun implements Faults.Cluster {
      * @param between how long the clients run before each stop
      */
     RoundResult rollingRestart(Duration between) {
-        return rollingRestart(between, nodes);
-    }
-
-    /** Like {@link #rollingRestart(Duration)}, for the given number of processes from the first. */
-    RoundResult rollingRestart(Duration between, int count) {
-        for (int node = 0; node < count; node++) {
+        for (int node = 0; node < nodes; node++) {
             hold(between);
             var name = site.nameOf(node);
             site.stop(node);
@@ -155,32 +189,6 @@ final class ReplicaRun implements Faults.Cluster {
             violations.add("a handler did not end before its node did: " + tally);
         }
         return tally;
-    }
-
-    /**
-     * Pauses a process across an action that shuts it out, lets it resume, and then replaces it. The other processes
-     * must be served both while it is paused and after it has resumed.
-     *
-     * @param length how long the clients run in each of these two phases
-     */
-    RoundResult shutOutWhilePaused(int node, Runnable action, Duration length) {
-        var name = site.nameOf(node);
-        var pause = new Fault.Pause(node);
-        pause.begin(site);
-        answers.shutOut(name);
-        action.run();
-        serveOthers(name, length);
-        pause.end(site);
-        serveOthers(name, length);
-        restart(node);
-        awaitService(System.nanoTime());
-        return checkRound();
-    }
-
-    private void serveOthers(String process, Duration length) {
-        hold(length);
-        long since = System.nanoTime();
-        awaitAll("but " + process + " are served", each -> each.equals(process) || answers.isServed(each, since));
     }
 
     /** Kills all processes under load and starts replacements with the same journals. */

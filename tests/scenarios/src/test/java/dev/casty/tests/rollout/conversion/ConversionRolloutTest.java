@@ -25,9 +25,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes a cluster from message records on Preview 6 to methods on this version, and back, while customers move
- * money. Each node leaves a pending delivery, a pending reminder and their {@code once} ids behind. They are held until
- * all nodes have been replaced, so only the other style can complete them.
+ * Takes a cluster from message records to methods, and back, while customers move money. Each node leaves a pending
+ * delivery, a pending reminder and their {@code once} ids behind. They are held until all nodes have been replaced, so
+ * only the other style can complete them.
  */
 @EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class ConversionRolloutTest {

@@ -1,7 +1,6 @@
 package dev.casty.tests.rollout.conversion;
 
 import dev.casty.depth.Jvm;
-import dev.casty.tests.fixtures.Released;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,21 +10,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The service in one style, with the version of Casty that has compiled it. */
+/** The service in one style, compiled. */
 record Version(String style, String classPath) {
     private static final Path SOURCES = Path.of("src/test/resources/conversion");
 
-    /** Compiles the records with the last release that has no methods, which creates the schema in the folder. */
+    /** Compiles the records, which creates the schema in the folder. */
     static Version records(Path folder) throws IOException, InterruptedException {
-        var casty = Released.classPath("8f712c37", "annotations", "processor", "runtime", "cluster", "postgres");
-        return compile("records", casty, folder);
+        return compile("records", folder);
     }
 
-    /** Compiles the methods with this build, which checks and updates the schema in the folder. */
+    /** Compiles the methods, which checks and updates the schema in the folder. */
     static Version methods(Path folder) throws IOException, InterruptedException {
-        var casty = entries(
-                ".*(casty-(annotations|processor|runtime|cluster|postgres)|slf4j-api|jspecify|javapoet|netty-).*");
-        return compile("methods", casty, folder);
+        return compile("methods", folder);
     }
 
     /** Returns the style that a node runs, given its name. */
@@ -33,13 +29,12 @@ record Version(String style, String classPath) {
         return node.substring(0, node.indexOf('-'));
     }
 
-    private static Version compile(String style, String casty, Path folder) throws IOException, InterruptedException {
+    private static Version compile(String style, Path folder) throws IOException, InterruptedException {
+        var casty = entries(
+                ".*(casty-(annotations|processor|runtime|cluster|postgres)|slf4j-api|jspecify|javapoet|netty-).*");
         var classes = Files.createDirectory(folder.resolve(style));
         var arguments = new ArrayList<>(List.of("-proc:full", "-cp", casty, "-d", classes.toString()));
-        arguments.addAll(List.of(
-                "-Acasty.defaults=3",
-                "-Acasty.schema=" + folder.resolve("casty.schema"),
-                "-Acasty.schema.update=true"));
+        arguments.addAll(List.of("-Acasty.schema=" + folder.resolve("casty.schema"), "-Acasty.schema.update=true"));
         for (var each : List.of(style + "/Wallet", style + "/Calls", "shared/Answer", "shared/Node")) {
             var source = classes.resolve(Path.of(each).getFileName() + ".java");
             arguments.add(
