@@ -78,7 +78,6 @@
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.22.0</version>
     </dependency>
     <!-- The peers. See docs/decisions/benchmark-method.md#peers for why these were chosen. -->
     <dependency>

@@ -39,7 +39,7 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.55.0</version>
+      <version>${selenium.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
