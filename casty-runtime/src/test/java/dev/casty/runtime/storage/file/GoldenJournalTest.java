@@ -96,6 +96,17 @@ class GoldenJournalTest {
                         parts -> Arrays.copyOf(HexFormat.of().parseHex(parts[2]), Integer.parseInt(parts[1]))));
     }
 
+    /** The golden segments have format 1, which differs only in its header. */
+    private static List<String> inFormat2(List<String> golden) {
+        var files = files(golden);
+        files.forEach((name, bytes) -> {
+            if (Segment.isSegment(name)) {
+                Segment.header(Segment.number(name), 2).get(bytes, 0, Segment.HEADER_BYTES);
+            }
+        });
+        return lines(CrashingStorage.of(files));
+    }
+
     private static List<String> texts(Stored stored) {
         return stored.entries().stream()
                 .map(each -> each.kind() + " " + new String(each.payload(), StandardCharsets.UTF_8))
@@ -129,7 +140,7 @@ class GoldenJournalTest {
     @Test
     void theWrittenBytesAreUnchanged() throws IOException {
         var what = "a journal is written in another form than before; a version that is rolled back may not open it";
-        assertThat(written()).as(what).isEqualTo(golden(FILE, written()));
-        assertThat(writtenLong()).as(what).isEqualTo(golden(LONG_FILE, writtenLong()));
+        assertThat(written()).as(what).isEqualTo(inFormat2(golden(FILE, written())));
+        assertThat(writtenLong()).as(what).isEqualTo(inFormat2(golden(LONG_FILE, writtenLong())));
     }
 }
