@@ -137,7 +137,7 @@ public final class Provisions {
         }
         var narrowed =
                 providers.stream().map(each -> each.forConstructor(constructor)).toList();
-        return byConstructor.computeIfAbsent(constructor, any -> new Provisions(values, narrowed, complete, generic));
+        return byConstructor.computeIfAbsent(constructor, _ -> new Provisions(values, narrowed, complete, generic));
     }
 
     /**
@@ -262,7 +262,7 @@ public final class Provisions {
             return Optional.empty();
         }
         var key = Key.of(requirement);
-        var all = generic.computeIfAbsent(key, any -> new ConcurrentSkipListMap<>());
+        var all = generic.computeIfAbsent(key, _ -> new ConcurrentSkipListMap<>());
         all.putIfAbsent(requirement.type().getTypeName(), requirement);
         return all.size() == 1
                 ? Optional.empty()

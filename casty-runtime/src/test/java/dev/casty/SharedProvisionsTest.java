@@ -14,7 +14,7 @@ class SharedProvisionsTest {
         var next = Stream.of(results).iterator();
         var provisions = Provisions.none().with(requirement -> next.next());
         while (next.hasNext()) {
-            var unused = provisions.get(REQUIREMENT);
+            var _ = provisions.get(REQUIREMENT);
         }
         return provisions.isShared(REQUIREMENT);
     }

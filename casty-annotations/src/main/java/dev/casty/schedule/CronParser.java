@@ -156,7 +156,7 @@ final class CronParser {
         try {
             parseFields(fields);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

@@ -246,7 +246,7 @@ public final class DevelopmentCluster implements AutoCloseable {
     public void isolate(int number) {
         var cut = nodes.get(number).address();
         for (int each = 0; each < nodes.size(); each++) {
-            transports.get(each).block(each == number ? any -> true : cut::equals);
+            transports.get(each).block(each == number ? _ -> true : cut::equals);
         }
     }
 

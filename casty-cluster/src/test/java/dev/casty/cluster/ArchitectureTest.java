@@ -253,7 +253,7 @@ class ArchitectureTest {
         var seen = new TreeMap<String, Set<String>>();
         for (var type : CLASSES) {
             if (!ENTRY_POINTS.test(type) && !packageOf(type).equals(WIRING)) {
-                var others = seen.computeIfAbsent(packageOf(type), any -> new TreeSet<>());
+                var others = seen.computeIfAbsent(packageOf(type), _ -> new TreeSet<>());
                 type.getDirectDependenciesFromSelf().stream()
                         .map(each -> each.getTargetClass().getBaseComponentType())
                         .filter(ArchitectureTest::isOurs)

@@ -177,7 +177,7 @@ class HashRingTest {
         var stop = new CountDownLatch(1);
         try (var readers = Executors.newFixedThreadPool(2)) {
             var results = IntStream.range(0, 2)
-                    .mapToObj(each -> readers.submit(() -> {
+                    .mapToObj(_ -> readers.submit(() -> {
                         while (stop.getCount() > 0) {
                             assertThat(ring.preferenceList("key", 10)).isIn(without, with);
                         }

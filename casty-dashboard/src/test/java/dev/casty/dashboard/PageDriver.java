@@ -38,7 +38,7 @@ final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
         }
         browser = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
-                .computeIfAbsent(Browser.class, any -> Browser.start(), Browser.class);
+                .computeIfAbsent(Browser.class, _ -> Browser.start(), Browser.class);
     }
 
     @Override

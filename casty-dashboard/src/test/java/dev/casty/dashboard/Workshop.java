@@ -33,7 +33,7 @@ final class Workshop implements AutoCloseable {
         var journal = new MemoryJournal();
         nightly = new Nightly(folder);
         try (var earlier = nightly.start(() -> startLastWeek(journal))) {
-            awaitSchedule(earlier, any -> true);
+            awaitSchedule(earlier, _ -> true);
         }
         system = nightly.start(
                 () -> ActorSystem.builder().journal(journal).askTimeout(TIMEOUT).build());
@@ -64,7 +64,7 @@ final class Workshop implements AutoCloseable {
                 Map.of(),
                 Map.of());
         var system = LocalSystem.start(config, platform, null);
-        system.startSchedules(any -> true);
+        system.startSchedules(_ -> true);
         return system;
     }
 

@@ -133,7 +133,7 @@ final class AskCycleCheck implements Check {
                         request.get(),
                         from,
                         to);
-                asks.computeIfAbsent(own, any -> new ArrayList<>()).add(ask);
+                asks.computeIfAbsent(own, _ -> new ArrayList<>()).add(ask);
                 cycleThrough(ask)
                         .ifPresent(cycle -> warnings.print(
                                 CODE,

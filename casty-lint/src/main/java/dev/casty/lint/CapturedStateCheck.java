@@ -51,7 +51,7 @@ final class CapturedStateCheck implements Check {
     private static boolean isPartOfField(ClassIndex index, ActorFields fields, TreePath value) {
         return fields.field(value).isPresent()
                 || Syntax.receiver(value)
-                        .filter(any -> !RefCall.isOperation(index, value))
+                        .filter(_ -> !RefCall.isOperation(index, value))
                         .filter(each -> isPartOfField(index, fields, each))
                         .isPresent();
     }

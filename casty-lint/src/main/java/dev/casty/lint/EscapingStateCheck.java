@@ -51,7 +51,7 @@ final class EscapingStateCheck implements Check {
                             each.getLeaf() instanceof MethodTree || each.getLeaf() instanceof LambdaExpressionTree)
                     .findFirst()
                     .flatMap(each -> Handler.of(index, each))
-                    .map(any -> List.of(Syntax.child(code, result.getExpression())))
+                    .map(_ -> List.of(Syntax.child(code, result.getExpression())))
                     .orElse(List.of());
         }
         // The actor can't modify the collection while it waits for a blocking ask.
@@ -68,7 +68,7 @@ final class EscapingStateCheck implements Check {
     /** If the sending method also reassigns the field, the receiver becomes the only owner of the old collection. */
     private static boolean isReplaced(ClassIndex index, Element field, TreePath send) {
         return Syntax.enclosingMethod(send).stream()
-                .flatMap(method -> index.reachable(method, any -> true).stream())
+                .flatMap(method -> index.reachable(method, _ -> true).stream())
                 .anyMatch(each -> Mutations.isAssigned(each.tree())
                         && field.equals(index.trees().getElement(each.tree())));
     }

@@ -57,9 +57,9 @@ final class MissingOperationCheck implements CallCheck {
         }
         var user = Syntax.parent(call);
         return switch (user.getLeaf()) {
-            case ExpressionStatementTree statement -> true;
-            case LambdaExpressionTree lambda -> returnsVoid(index, user);
-            case VariableTree variable ->
+            case ExpressionStatementTree _ -> true;
+            case LambdaExpressionTree _ -> returnsVoid(index, user);
+            case VariableTree _ ->
                 index.element(user)
                         .filter(each -> each.getKind() == ElementKind.LOCAL_VARIABLE
                                 && index.uses(each).isEmpty())

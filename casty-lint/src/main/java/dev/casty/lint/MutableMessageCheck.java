@@ -70,7 +70,7 @@ record MutableMessageCheck(Elements elements) implements Check {
         var name = "the argument " + argument.getSimpleName() + " of " + handler.label();
         new Search(actorPackage, name, " in " + name)
                 .inType(argument.asType())
-                .or(() -> Optional.of(new Finding(name, PASS_A_COPY)).filter(any -> isContainer(argument.asType())))
+                .or(() -> Optional.of(new Finding(name, PASS_A_COPY)).filter(_ -> isContainer(argument.asType())))
                 .ifPresent(found -> print(parameter, found, warnings));
     }
 

@@ -25,7 +25,7 @@ final class NonDurableDeliveryCheck implements Check {
         var name = actorClass.get().getSimpleName();
         for (var call : ActorClasses.ownCode(index.trees(), actor)) {
             if (Syntax.receiver(call)
-                    .filter(any -> Names.isDeliverTo(index.trees().getElement(call)))
+                    .filter(_ -> Names.isDeliverTo(index.trees().getElement(call)))
                     .filter(context -> ActorContexts.isOwn(index, context, actorClass.get(), actor))
                     .isPresent()) {
                 warnings.print(

@@ -64,7 +64,7 @@ record NonDurableSpecCheck(Elements elements) implements CallCheck {
                 .filter(each -> Syntax.methodName(each).equals("scope"))
                 .findFirst()
                 .filter(each -> Syntax.arguments(each).stream().anyMatch(scope -> isReplicated(trees, scope)))
-                .filter(each -> isSpawn(trees, Syntax.parent(options.getLast())));
+                .filter(_ -> isSpawn(trees, Syntax.parent(options.getLast())));
     }
 
     private static boolean isSpawn(Trees trees, TreePath call) {

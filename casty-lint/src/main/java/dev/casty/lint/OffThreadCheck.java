@@ -79,7 +79,7 @@ final class OffThreadCheck implements Check {
             var code = callback.getLeaf() instanceof NewClassTree creation
                     ? new TreePath(callback, creation.getClassBody())
                     : callback;
-            return index.reachable(code, any -> true).stream()
+            return index.reachable(code, _ -> true).stream()
                     .filter(each -> isContextCall(each.tree()) || isRace(each, callback))
                     .findFirst();
         }
@@ -125,7 +125,7 @@ final class OffThreadCheck implements Check {
             return Syntax.ancestors(code)
                     .takeWhile(each -> !(each.getLeaf() instanceof ClassTree))
                     .anyMatch(each -> switch (each.getLeaf()) {
-                        case SynchronizedTree block -> true;
+                        case SynchronizedTree _ -> true;
                         case MethodTree method ->
                             method.getModifiers().getFlags().contains(Modifier.SYNCHRONIZED);
                         case TryTree attempt ->

@@ -102,7 +102,7 @@ record PersistedFields(Elements elements, ClassIndex index, TypeElement actor) {
     }
 
     private Stream<TreePath> reachedFrom(TreePath method) {
-        return index.reachable(method, any -> true).stream().map(ClassIndex.Reached::tree);
+        return index.reachable(method, _ -> true).stream().map(ClassIndex.Reached::tree);
     }
 
     private boolean changes(TreePath code, Element field) {

@@ -75,13 +75,13 @@ final class ReplyPaths {
             case DoWhileLoopTree loop -> isLoopOpen(path, loop.getStatement(), isTrue(path, loop.getCondition()));
             case ForLoopTree loop -> isLoopOpen(path, loop.getStatement(), isTrue(path, loop.getCondition()));
             case EnhancedForLoopTree loop -> isLoopOpen(path, loop.getStatement(), false);
-            case ThrowTree failure -> false;
-            case ContinueTree jump -> false;
+            case ThrowTree _ -> false;
+            case ContinueTree _ -> false;
             case BreakTree jump -> {
                 target(path, jump).ifPresent(breakTargets::add);
                 yield false;
             }
-            case ReturnTree exit -> {
+            case ReturnTree _ -> {
                 if (firstReturn == null && !uses.isUsedIn(path)) {
                     firstReturn = path;
                 }

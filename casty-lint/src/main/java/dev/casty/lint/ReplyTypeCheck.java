@@ -66,7 +66,7 @@ record ReplyTypeCheck(Classes classes) implements Check {
                 .distinct()
                 .collect(Collectors.joining(" or "));
         var alternative = Optional.of(messages.getFirst().type())
-                .filter(any -> messages.size() == 1)
+                .filter(_ -> messages.size() == 1)
                 .flatMap(each -> Operation.ofMessage(classes.elements(), each))
                 .map(each -> "or declare that " + each.label() + " returns ")
                 .orElse("or handle the message in a method that returns ");

@@ -33,12 +33,12 @@ record ValueStores(Elements elements, ClassIndex index, PersistedFields persiste
     Optional<String> storeOf(TreePath value) {
         var user = Syntax.parent(value);
         return switch (user.getLeaf()) {
-            case VariableTree variable -> storeInField(user).or(() -> storeOfVariable(user));
+            case VariableTree _ -> storeInField(user).or(() -> storeOfVariable(user));
             case AssignmentTree assignment
             when Syntax.isChild(value, assignment.getExpression()) ->
                 storeInField(Syntax.child(user, assignment.getVariable()));
-            case NewClassTree creation when isPlainRecord(user) -> storeOf(user);
-            case MethodInvocationTree call -> storeByCall(user);
+            case NewClassTree _ when isPlainRecord(user) -> storeOf(user);
+            case MethodInvocationTree _ -> storeByCall(user);
             default -> Optional.empty();
         };
     }
@@ -74,8 +74,7 @@ record ValueStores(Elements elements, ClassIndex index, PersistedFields persiste
         if (STORING_METHODS.contains(method) && index.isContextCall(call, method)) {
             return method.equals("call")
                     ? Optional.of("a pending call")
-                            .filter(any ->
-                                    !hasCustomCodec(Syntax.arguments(call).getFirst()))
+                            .filter(_ -> !hasCustomCodec(Syntax.arguments(call).getFirst()))
                     : Optional.of("a reminder");
         }
         boolean isInsertion = INSERTIONS.contains(method)

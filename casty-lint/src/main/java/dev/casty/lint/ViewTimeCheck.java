@@ -14,7 +14,7 @@ final class ViewTimeCheck implements Check {
     public void check(ClassIndex index, TreePath actor, Warnings warnings) {
         ActorClasses.ownCode(index.trees(), actor).stream()
                 .filter(each -> index.isMethodWith(each, "View"))
-                .flatMap(view -> index.reachable(view, any -> true).stream())
+                .flatMap(view -> index.reachable(view, _ -> true).stream())
                 .filter(each -> readsClock(index, each.tree()))
                 .findFirst()
                 .ifPresent(each -> warnings.print(

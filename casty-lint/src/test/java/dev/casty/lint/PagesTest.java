@@ -37,7 +37,7 @@ class PagesTest {
         assertThat(messages).hasSize(1);
         var printed = messages.get(0).text() + "\n";
         if (Boolean.getBoolean("casty.rewrite")) {
-            Files.writeString(page, MESSAGE.matcher(text).replaceFirst(any -> Matcher.quoteReplacement(printed)));
+            Files.writeString(page, MESSAGE.matcher(text).replaceFirst(_ -> Matcher.quoteReplacement(printed)));
         } else {
             assertThat(text).contains("```text\n" + printed + "```");
         }

@@ -101,8 +101,8 @@ final class EventMeters implements MessageListener {
                 count(EventCounter.FAILURES, tagsOf(actor, e.message()).and("exception", nameOf(actor, e.cause())));
                 count(EventCounter.ALL_FAILURES, tagsOf(actor));
             }
-            case SystemEvent.ActorRestarted e -> count(EventCounter.RESTARTS, tagsOf(actor));
-            case SystemEvent.ActorGaveUp e -> count(EventCounter.GIVE_UPS, tagsOf(actor));
+            case SystemEvent.ActorRestarted _ -> count(EventCounter.RESTARTS, tagsOf(actor));
+            case SystemEvent.ActorGaveUp _ -> count(EventCounter.GIVE_UPS, tagsOf(actor));
             case SystemEvent.DeadLetter e -> count(EventCounter.DEAD_LETTERS, tagsOf(actor, e.message()));
             case SystemEvent.Unhandled e -> count(EventCounter.UNHANDLED, tagsOf(actor, e.message()));
             default -> {}

@@ -69,7 +69,7 @@ class CastyMetricsTest {
                 var metrics = new CastyMetrics(system)) {
             metrics.bindTo(registry);
             var doormen = IntStream.range(0, 10)
-                    .mapToObj(i -> system.actor(DoormanRef.spec()))
+                    .mapToObj(_ -> system.actor(DoormanRef.spec()))
                     .toList();
             IntStream.range(0, 4).parallel().forEach(thread -> {
                 for (int i = 0; i < 5_000; i++) {

@@ -46,7 +46,7 @@ class BatchingTest {
     /** Blocks the writer until the returned transaction ends, so that the next entries share a batch. */
     private Connection blockWriter() throws SQLException {
         var lock = sql.hold("SELECT FROM $.casty_actor WHERE key = '/blocked' FOR UPDATE");
-        var unused = change(CLAIM, "/blocked", 2);
+        var _ = change(CLAIM, "/blocked", 2);
         var waiting = "SELECT pid FROM pg_locks WHERE locktype = 'tuple' AND relation = '$.casty_actor'::regclass";
         Eventually.holds(() -> assertThat(sql.run(waiting)).isNotEmpty());
         return lock;

@@ -61,7 +61,7 @@ class CommitChainsTest {
 
     private void submit(String commit) {
         var done = new CompletableFuture<Void>();
-        var unused = done.handle((result, failure) ->
+        var _ = done.handle((result, failure) ->
                 outcomes.add(failure == null ? WRITTEN : failure.getClass().getSimpleName()));
         var entries =
                 Stream.of(commit.split(" ", -1)).map(CommitChainsTest::entry).toList();

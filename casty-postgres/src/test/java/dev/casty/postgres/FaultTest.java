@@ -427,7 +427,7 @@ class FaultTest {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             sql("SELECT pg_terminate_backend(backend) FROM $.casty_writer");
             var others = IntStream.range(0, 12)
-                    .mapToObj(each -> {
+                    .mapToObj(_ -> {
                         try {
                             return DriverManager.getConnection(server.url());
                         } catch (SQLException e) {

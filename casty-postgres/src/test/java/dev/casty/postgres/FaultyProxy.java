@@ -71,7 +71,7 @@ final class FaultyProxy implements AutoCloseable {
                 sockets.addAll(List.of(client, server));
                 Thread.ofPlatform().daemon().start(() -> copy(client, server, false));
                 Thread.ofPlatform().daemon().start(() -> copy(server, client, true));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // The proxy or the server is closed.
             }
         }
@@ -103,7 +103,7 @@ final class FaultyProxy implements AutoCloseable {
                 }
                 out.write(buffer, 0, read);
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             // One side has disconnected.
         }
     }

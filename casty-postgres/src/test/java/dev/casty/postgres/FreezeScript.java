@@ -169,7 +169,7 @@ abstract class FreezeScript implements AutoCloseable {
                 if (system != null) {
                     request.accept(system);
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException _) {
                 // A failure promises nothing.
             }
         });
@@ -236,7 +236,7 @@ abstract class FreezeScript implements AutoCloseable {
     private void tryToJoin() {
         try {
             subject = start(subjectFreezer);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // A start may fail with its connection. That of the next run must succeed.
         }
     }

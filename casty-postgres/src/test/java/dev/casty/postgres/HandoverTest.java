@@ -349,7 +349,7 @@ class HandoverTest {
                                         }
                                     },
                                     clients)
-                            .whenComplete((any, failure) -> unserved.set(0)))
+                            .whenComplete((_, failure) -> unserved.set(0)))
                     .toList();
 
             assertThat(work).allSatisfy(each -> assertThat(each).succeedsWithin(Eventually.LIMIT.multipliedBy(2)));

@@ -72,7 +72,7 @@ final class Ledger {
             try {
                 read();
                 return;
-            } catch (JournalException e) {
+            } catch (JournalException _) {
                 // Retry until the database is back.
             }
         }

@@ -79,7 +79,7 @@ final class Newsletter {
     }
 
     static World world(String test) {
-        return WORLDS.computeIfAbsent(test, any -> new World());
+        return WORLDS.computeIfAbsent(test, _ -> new World());
     }
 
     @OnStart

@@ -51,7 +51,7 @@ final class NodeProcess implements AutoCloseable {
             if (line == null) {
                 throw new IllegalStateException("the node has ended before it had joined the others");
             }
-            Thread.startVirtualThread(() -> output.lines().forEach(each -> {}));
+            Thread.startVirtualThread(() -> output.lines().forEach(_ -> {}));
             return new NodeProcess(process, line);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -74,7 +74,7 @@ final class NodeProcess implements AutoCloseable {
                     .waitFor();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -85,9 +85,9 @@ final class NodeProcess implements AutoCloseable {
         try {
             process.getOutputStream().close();
             process.waitFor();
-        } catch (IOException e) {
+        } catch (IOException _) {
             process.destroyForcibly();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -59,7 +59,7 @@ final class Purse {
 
     long balance;
     transient int reads;
-    transient LongConsumer onStop = any -> {};
+    transient LongConsumer onStop = _ -> {};
 
     Purse(int number) {}
 
@@ -108,7 +108,7 @@ final class Purse {
 
     @On
     CompletionStage<Long> quote(Quote order) {
-        return QUOTES.computeIfAbsent(order.name(), any -> new CompletableFuture<>());
+        return QUOTES.computeIfAbsent(order.name(), _ -> new CompletableFuture<>());
     }
 
     @On

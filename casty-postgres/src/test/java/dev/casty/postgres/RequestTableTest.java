@@ -93,7 +93,7 @@ class RequestTableTest {
         try (var open = journal.open()) {
             answer(open, 1, row("/a", "one", "first")).join();
             var blocker = sql.hold("SELECT FROM $.casty_actor FOR UPDATE");
-            var unused = append(open, "/a", 2, Kind.CHANGE, "holds up the writer");
+            var _ = append(open, "/a", 2, Kind.CHANGE, "holds up the writer");
             Eventually.holds(() -> assertThat(sql.run("SELECT pid FROM pg_locks WHERE NOT granted"))
                     .isNotEmpty());
 
@@ -125,7 +125,7 @@ class RequestTableTest {
         try (var open = journal.open()) {
             answer(open, 1, row("/b", "id1", "paid")).join();
             answer(open, 1, row("/a", "void", "")).join();
-            var unused = answer(open, 2, rows("/a", 2500, WakeTime.NEVER));
+            var _ = answer(open, 2, rows("/a", 2500, WakeTime.NEVER));
 
             Requests.of(open).erase("/a");
 

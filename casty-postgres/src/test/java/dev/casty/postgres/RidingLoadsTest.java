@@ -73,7 +73,7 @@ class RidingLoadsTest {
 
     private List<CompletableFuture<Stored>> loadWithAnEntry(long sequence, String... keys) {
         return duringACommit(() -> {
-            var unused = append(journal, "/other", sequence, Kind.CHANGE, "x");
+            var _ = append(journal, "/other", sequence, Kind.CHANGE, "x");
             return List.of(keys).stream().map(journal::readAsync).toList();
         });
     }
@@ -104,7 +104,7 @@ class RidingLoadsTest {
         answerOnNode(1, "large", large).join();
 
         beforeCommit.set(() -> {
-            var unused = answerOnNode(3, "other", "paid");
+            var _ = answerOnNode(3, "other", "paid");
             Stream.of("one", "new", "large").map(this::lookUp).forEach(lookups::add);
         });
         answerOnNode(2, "one", "paid").join();
@@ -126,7 +126,7 @@ class RidingLoadsTest {
         open(PATIENT);
 
         var lookup = duringACommit(() -> {
-            var unused = append(journal, "/other", 1, Kind.CHANGE, "x");
+            var _ = append(journal, "/other", 1, Kind.CHANGE, "x");
             return lookUp("new");
         });
 

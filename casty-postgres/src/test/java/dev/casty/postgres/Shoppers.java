@@ -26,7 +26,7 @@ final class Shoppers {
                     while (!isOver.getAsBoolean()) {
                         try {
                             listener.safe("/" + name, cart.ask(new Cart.Add("tea", 1)));
-                        } catch (AskException e) {
+                        } catch (AskException _) {
                             cart = system.actor(name, CartRef.spec());
                         }
                     }

@@ -175,7 +175,7 @@ class TailsTest {
                     sql.moveTailsIntoRows();
                 }
                 if (random.nextInt(3) == 0) {
-                    var unused = write(node, true, "out-of-sequence", 2, Kind.CHANGE, "");
+                    var _ = write(node, true, "out-of-sequence", 2, Kind.CHANGE, "");
                 }
                 models.stream().map(each -> each.change(node, random)).toList().forEach(CompletableFuture::join);
 

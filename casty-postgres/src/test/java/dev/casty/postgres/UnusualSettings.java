@@ -28,6 +28,6 @@ final class UnusualSettings {
     /** Returns about half of the settings, or all of them for the seed 0. */
     static String[] select(long seed) {
         var random = new SplittableRandom(seed);
-        return ALL.stream().filter(any -> seed == 0 || random.nextBoolean()).toArray(String[]::new);
+        return ALL.stream().filter(_ -> seed == 0 || random.nextBoolean()).toArray(String[]::new);
     }
 }

@@ -59,7 +59,7 @@ final class Visitors implements AutoCloseable {
                             visitor,
                             () -> turnstile(turnstile).ask(new Turnstile.Pass(visitor)));
             passed.incrementAndGet();
-        } catch (AskException e) {
+        } catch (AskException _) {
             failures.incrementAndGet(); // the outcome is unknown
         }
     }
@@ -86,7 +86,7 @@ final class Visitors implements AutoCloseable {
         for (var each : threads) {
             try {
                 each.join();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

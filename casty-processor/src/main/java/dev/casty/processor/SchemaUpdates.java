@@ -31,7 +31,7 @@ final class SchemaUpdates {
     }
 
     void add(SchemaFile file, String actor, int version, Schema facts) {
-        accepted.computeIfAbsent(file, any -> new ArrayList<>()).add(new Accepted(actor, version, facts));
+        accepted.computeIfAbsent(file, _ -> new ArrayList<>()).add(new Accepted(actor, version, facts));
     }
 
     /** Called in the last round, if processing has raised no error. */

@@ -37,7 +37,7 @@ record CheckedCodec<T>(Codec<T> codec) implements Codec<T> {
         var in = new Unpacker(written, Unpacker.MAX_DEPTH);
         try {
             return !in.tryNil() && in.endOfNext() == written.readableBytes();
-        } catch (CodecException e) { // the output is empty, too deep, or shorter than its header declares
+        } catch (CodecException _) { // the output is empty, too deep, or shorter than its header declares
             return false;
         }
     }

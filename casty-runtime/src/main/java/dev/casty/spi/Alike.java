@@ -89,7 +89,7 @@ final class Alike {
             }
             replace(own, (Collection<?>) read);
             return own.size() == ((Collection<?>) read).size() ? (C) own : null;
-        } catch (RuntimeException e) { // unmodifiable, or rejects some elements
+        } catch (RuntimeException _) { // unmodifiable, or rejects some elements
             return null;
         }
     }

@@ -91,7 +91,7 @@ public final class KeyType<R extends ActorRef> {
             return null;
         }
         var reader = new KeyReader(name.substring(prefix.length()), parts);
-        return IntStream.range(0, parts).mapToObj(any -> reader.text()).toList();
+        return IntStream.range(0, parts).mapToObj(_ -> reader.text()).toList();
     }
 
     /** Returns whether a class is keyed, and one of its keys has this name. */

@@ -53,7 +53,7 @@ public record SagaProgress(SagaStatus status, @Nullable Calls calls, Map<String,
 
     public SagaProgress withEarly(String step, @Nullable Early message) {
         var next = new TreeMap<>(early);
-        next.compute(step, (any, previous) -> message);
+        next.compute(step, (_, previous) -> message);
         return new SagaProgress(status, calls, new LinkedHashMap<>(next), origin);
     }
 }

@@ -93,7 +93,7 @@ public final class ViewColumn {
         try {
             store(value);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

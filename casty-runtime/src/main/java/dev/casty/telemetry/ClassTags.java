@@ -41,11 +41,11 @@ public final class ClassTags {
 
     /** Returns the names of an actor's messages and exceptions, which have to be unique only within its class. */
     public ClassTags within(Class<?> actor) {
-        return scopes.computeIfAbsent(actor.getName(), any -> new ClassTags());
+        return scopes.computeIfAbsent(actor.getName(), _ -> new ClassTags());
     }
 
     private Set<String> namesakesOf(Class<?> type) {
-        return seen.computeIfAbsent(shortName(type), any -> ConcurrentHashMap.newKeySet());
+        return seen.computeIfAbsent(shortName(type), _ -> ConcurrentHashMap.newKeySet());
     }
 
     private static String shortName(Class<?> type) {

@@ -94,7 +94,7 @@ class HostileBytesTest {
         var in = Bytes.reader(bytes);
         try {
             in.skip();
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return -1;
         }
         return in.offset();

@@ -183,7 +183,7 @@ class FileJournalTest {
             begun.countDown();
             try {
                 over.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

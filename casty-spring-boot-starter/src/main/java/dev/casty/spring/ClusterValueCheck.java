@@ -123,7 +123,7 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
     private static boolean isRunning(String host, int port) {
         try {
             return Stream.of(InetAddress.getAllByName(host)).anyMatch(each -> accepts(each, port));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false;
         }
     }
@@ -132,7 +132,7 @@ record ClusterValueCheck(CastyProperties properties, ClusterConfig config) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

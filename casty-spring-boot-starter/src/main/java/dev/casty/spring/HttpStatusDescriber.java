@@ -21,7 +21,7 @@ public final class HttpStatusDescriber implements FailureDescriber {
         try {
             Class.forName("org.springframework.web.ErrorResponse", false, HttpStatusDescriber.class.getClassLoader());
             return true;
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }
     }

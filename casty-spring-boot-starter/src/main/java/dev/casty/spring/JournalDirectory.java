@@ -45,7 +45,7 @@ final class JournalDirectory {
         // A journal has a lock file from its first start, and a copy of one has at least its segments.
         try (var files = Files.newDirectoryStream(directory, "{lock,*.segment}")) {
             return files.iterator().hasNext();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true; // opening the journal reports the problem
         }
     }

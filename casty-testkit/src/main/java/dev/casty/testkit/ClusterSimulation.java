@@ -338,7 +338,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public CompletableFuture<ClusterSystem> start(int number) {
         var node = nodes.get(number);
-        return runAsync(node::join).thenApply(any -> node);
+        return runAsync(node::join).thenApply(_ -> node);
     }
 
     /** Starts an additional node, which joins the cluster and is not a founder. Returns its number. */

@@ -35,7 +35,7 @@ final class ClusterStorage {
     /** The databases of the nodes that run on a copy. */
     private final Map<Integer, SimulatedDatabase> databaseCopies = new HashMap<>();
 
-    private IntFunction<Journal> journals = any -> new MemoryJournal();
+    private IntFunction<Journal> journals = _ -> new MemoryJournal();
 
     ClusterStorage(Kind kind, SimulationScheduler scheduler, SplittableRandom random) {
         this.kind = kind;

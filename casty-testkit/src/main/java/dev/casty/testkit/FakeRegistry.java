@@ -51,7 +51,7 @@ final class FakeRegistry {
 
     <T extends @Nullable Object> T await(CompletionStage<T> awaited) {
         var future = awaited.toCompletableFuture();
-        var unused = awaited.whenComplete((result, failure) -> scheduler.wakeDriver());
+        var _ = awaited.whenComplete((result, failure) -> scheduler.wakeDriver());
         if (!scheduler.await(AWAIT_TIMEOUT, future::isDone)) {
             throw new AssertionError("the stage did not complete within a day of virtual time");
         }

@@ -28,13 +28,13 @@ final class MemoryRequests {
     }
 
     private Map<String, RequestRow> rowsOf(String actor) {
-        return byActor.computeIfAbsent(actor, any -> new HashMap<>());
+        return byActor.computeIfAbsent(actor, _ -> new HashMap<>());
     }
 
     /** A row is deleted when it is looked up after its expiry, so that a simulation needs no timer. */
     private synchronized Optional<RequestRow> find(String actor, String id, long expiredUpToMillis) {
-        return Optional.ofNullable(rowsOf(actor)
-                .computeIfPresent(id, (any, row) -> row.expiresMillis() <= expiredUpToMillis ? null : row));
+        return Optional.ofNullable(
+                rowsOf(actor).computeIfPresent(id, (_, row) -> row.expiresMillis() <= expiredUpToMillis ? null : row));
     }
 
     private synchronized List<RequestRow> unexpired(String actor, long expiredUpToMillis) {

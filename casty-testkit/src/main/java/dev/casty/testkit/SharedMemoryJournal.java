@@ -204,7 +204,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     }
 
     private Map<String, Row> rowsOf(int range) {
-        return rowsByRange.computeIfAbsent(range, any -> new HashMap<>());
+        return rowsByRange.computeIfAbsent(range, _ -> new HashMap<>());
     }
 
     /** Returns the rows of some ranges, in no particular order. */

@@ -169,7 +169,7 @@ final class SimulatedDatabase {
                 } else {
                     result.completeExceptionally(new JournalUnavailableException("the database was restored", null));
                 }
-                var unused = result.whenComplete((value, failure) -> transmit(node, 0, () -> {
+                var _ = result.whenComplete((value, failure) -> transmit(node, 0, () -> {
                     generation = answeredIn;
                     Completions.forward(result, response);
                 }));
@@ -188,7 +188,7 @@ final class SimulatedDatabase {
             var receipt = commit.receipt();
             CompletableFuture<Boolean> written = call(result ->
                     sent.withReceipt(CallbackReceipt.completing(result)).submitTo(delegate));
-            var unused = written.whenComplete((ignored, failure) -> {
+            var _ = written.whenComplete((_, failure) -> {
                 if (failure instanceof JournalException cause) {
                     receipt.failed(cause);
                 } else {

@@ -137,7 +137,7 @@ final class SimulatedNodes {
     }
 
     MutableProvider provisionsOf(int number) {
-        return provisions.computeIfAbsent(number, any -> new MutableProvider());
+        return provisions.computeIfAbsent(number, _ -> new MutableProvider());
     }
 
     void overrideLimit(LimitOverride override) {

@@ -68,7 +68,7 @@ final class Bank implements AutoCloseable {
             if (luck > 1) { // otherwise, drop the connection without a response
                 call.sendResponseHeaders(hasMoney ? 204 : 402, -1);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // the bank is shutting down
         }
     }

@@ -24,7 +24,7 @@ final class Shop {
                 if (customer % 4 != 0 && cart.ask(new Cart.CheckOut()) == Cart.Stage.CHECKED_OUT) {
                     System.out.println("accepted " + customer);
                 }
-            } catch (AskException e) {
+            } catch (AskException _) {
                 // Without a reply the customer leaves. The cart still finishes by itself.
             }
             Thread.sleep(5);

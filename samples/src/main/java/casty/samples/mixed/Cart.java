@@ -20,10 +20,10 @@ final class Cart {
     void rest(CartMessage message, CartContext ctx) {
         switch (message) {
             case CartMessage.RemoveItem item -> items.remove(item.article());
-            case CartMessage.Empty command -> items.clear();
-            case CartMessage.CountItems query -> ctx.reply(items.size());
-            case CartMessage.Describe query -> ctx.reply("a cart with " + items);
-            case CartMessage.AddItem item -> throw new AssertionError("has a handler of its own");
+            case CartMessage.Empty _ -> items.clear();
+            case CartMessage.CountItems _ -> ctx.reply(items.size());
+            case CartMessage.Describe _ -> ctx.reply("a cart with " + items);
+            case CartMessage.AddItem _ -> throw new AssertionError("has a handler of its own");
         }
     }
 }

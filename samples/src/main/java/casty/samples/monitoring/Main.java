@@ -40,7 +40,7 @@ final class Main {
         cart.ask(new Cart.Add(1));
         try {
             cart.ask(new Cart.Add(-1));
-        } catch (ActorFailedException e) {
+        } catch (ActorFailedException _) {
             // The failure is counted.
         }
     }

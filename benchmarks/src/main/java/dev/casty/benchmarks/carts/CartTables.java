@@ -54,7 +54,7 @@ final class CartTables {
     }
 
     private ForkResults of(Cell cell) {
-        return rounds.computeIfAbsent(cell, any -> new ForkResults());
+        return rounds.computeIfAbsent(cell, _ -> new ForkResults());
     }
 
     double rate(Subject subject, CartLoad load) {

@@ -38,7 +38,7 @@ final class JournalFiles {
         for (var file : files) {
             try {
                 bytes += Files.size(file);
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 // The segment was deleted after the folder was listed.
             }
         }

@@ -44,7 +44,7 @@ final class MapPuts extends WriteScenario {
 
     @Override
     void performWrites(long size) {
-        AskWindow.ask(IN_FLIGHT, size, i -> stock.askAsync(next()));
+        AskWindow.ask(IN_FLIGHT, size, _ -> stock.askAsync(next()));
     }
 
     private Stock.Put next() {

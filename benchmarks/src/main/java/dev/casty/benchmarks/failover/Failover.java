@@ -81,7 +81,7 @@ final class Failover {
                 try {
                     found.computeIfAbsent(turnstile.ask(new Turnstile.Where()), node -> new ArrayList<>())
                             .add(turnstile);
-                } catch (AskException e) {
+                } catch (AskException _) {
                     // The actor is moving.
                 }
             }

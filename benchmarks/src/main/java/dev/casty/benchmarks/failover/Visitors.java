@@ -43,7 +43,7 @@ final class Visitors implements AutoCloseable {
             long visitor = numbers.incrementAndGet();
             try {
                 passages.add(new Passage(number, visitor, turnstile(number).ask(new Turnstile.Pass(visitor))));
-            } catch (AskException e) {
+            } catch (AskException _) {
                 failures.incrementAndGet(); // the outcome is unknown
             }
             LockSupport.parkNanos(PAUSE.toNanos());

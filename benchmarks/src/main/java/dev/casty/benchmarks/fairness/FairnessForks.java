@@ -48,7 +48,7 @@ public final class FairnessForks {
         forks.add(outcome);
         System.out.println(jvm.name() + ": "
                 + switch (outcome) {
-                    case Outcome.Measured measured -> "measured";
+                    case Outcome.Measured _ -> "measured";
                     case Outcome.Failed failed -> failed.reason();
                 });
     }

@@ -41,7 +41,7 @@ public final class CompilerTime {
                 var nanos = Files.readString(thread.resolve("schedstat")).split(" ", -1);
                 NANOS_BY_THREAD.put(thread, Long.parseLong(nanos[0]) + Long.parseLong(nanos[1]));
             }
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // The thread has ended, and keeps its last sample.
         }
     }

@@ -12,7 +12,7 @@ public final class ForkResults {
     public void add(Outcome outcome) {
         switch (outcome) {
             case Outcome.Measured measured -> measured.readings().forEach(each -> add(each, measured.settled()));
-            case Outcome.Failed failure -> failed++;
+            case Outcome.Failed _ -> failed++;
         }
     }
 

@@ -29,7 +29,7 @@ public record Rounds(int warmUpSeconds, int count, int seconds) {
         try {
             for (var each : forks.entrySet()) {
                 var jvm = each.getValue().start();
-                running.add(Map.entry(jvm, results.computeIfAbsent(each.getKey(), any -> new ForkResults())));
+                running.add(Map.entry(jvm, results.computeIfAbsent(each.getKey(), _ -> new ForkResults())));
                 jvm.await();
                 jvm.call("run", warmUpSeconds);
             }

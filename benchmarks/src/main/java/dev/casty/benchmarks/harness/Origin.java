@@ -41,7 +41,7 @@ record Origin(LocalDate date, String conditions) {
                     checkout, "status", "--porcelain", "--", ":/", ":(top,exclude)*.md", ":(top,exclude)docs/results");
             return "commit `" + git(checkout, "rev-parse", "--short=8", "HEAD") + "`"
                     + (changes.isEmpty() ? "" : " with uncommitted changes");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "an unknown commit";
         }
     }

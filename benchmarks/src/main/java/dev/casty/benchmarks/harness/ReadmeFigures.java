@@ -41,7 +41,7 @@ final class ReadmeFigures {
 
     private static void add(Map<String, List<Spread>> table, String row, double... ratios) {
         var cells = table.computeIfAbsent(
-                row, any -> Stream.generate(Spread::new).limit(ratios.length).toList());
+                row, _ -> Stream.generate(Spread::new).limit(ratios.length).toList());
         IntStream.range(0, ratios.length).forEach(column -> cells.get(column).add(ratios[column]));
     }
 

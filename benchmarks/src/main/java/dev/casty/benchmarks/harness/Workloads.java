@@ -51,7 +51,7 @@ final class Workloads {
     }
 
     private Results<Peer> of(Workload workload) {
-        return results.computeIfAbsent(workload, any -> new Results<>(Peer.class));
+        return results.computeIfAbsent(workload, _ -> new Results<>(Peer.class));
     }
 
     private Map<Peer, ForkedJvm> forks(Workload workload, int number) {

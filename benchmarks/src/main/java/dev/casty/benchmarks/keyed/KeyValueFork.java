@@ -26,7 +26,7 @@ final class KeyValueFork implements ParentJvm.CommandHandler {
         this.store = store;
         this.keys = keys;
         var next = new AtomicInteger();
-        run(Duration.ofMinutes(5), any -> {
+        run(Duration.ofMinutes(5), _ -> {
             int key = next.getAndIncrement();
             return key < keys && write(key);
         });
@@ -41,7 +41,7 @@ final class KeyValueFork implements ParentJvm.CommandHandler {
     @Override
     public void execute(List<String> words) throws InterruptedException {
         var time = Duration.ofSeconds(Long.parseLong(words.get(1)));
-        Callers.Load load = words.getFirst().equals("write") ? any -> write(randomKey()) : any -> read(randomKey());
+        Callers.Load load = words.getFirst().equals("write") ? _ -> write(randomKey()) : _ -> read(randomKey());
         long cpuBefore = cpuNanos();
         long start = System.nanoTime();
         long completed = run(time, load);

@@ -50,7 +50,7 @@ final class LoggedMap implements Store {
                 commit(group);
             } catch (IOException e) {
                 group.forEach(each -> each.stored.completeExceptionally(e));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 return;
             }
         }

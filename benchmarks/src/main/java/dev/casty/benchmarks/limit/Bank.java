@@ -107,7 +107,7 @@ final class Bank extends PoolScenario {
                     balance += deposit.amount;
                     deposit.reply.complete(deposit.amount);
                 }
-                case Deposited deposited -> throw new IllegalStateException("never stashed");
+                case Deposited _ -> throw new IllegalStateException("never stashed");
             }
         }
 

@@ -54,7 +54,7 @@ final class Big extends PoolScenario {
         void receive(Message message) {
             switch (message) {
                 case Ping received -> received.from.tell(PONG);
-                case Pong pong -> {
+                case Pong _ -> {
                     if (++pongs == pings) {
                         tally.add(pongs);
                     } else {

@@ -109,11 +109,11 @@ final class Chameneos extends PoolScenario {
                     changeTo(color.meet(meet.color));
                 }
                 case Change change -> changeTo(color.meet(change.color));
-                case Begin begin -> {
+                case Begin _ -> {
                     meetings = 0;
                     mall.tell(new Come(this, color));
                 }
-                case End end -> mall.tell(new Went(meetings));
+                case End _ -> mall.tell(new Went(meetings));
             }
         }
 

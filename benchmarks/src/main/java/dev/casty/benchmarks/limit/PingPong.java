@@ -47,7 +47,7 @@ final class PingPong extends PoolScenario {
         @Override
         void receive(ToPinger message) {
             switch (message) {
-                case Pong pong -> {
+                case Pong _ -> {
                     if (++pongs == rounds) {
                         tally.add(pongs);
                     } else {

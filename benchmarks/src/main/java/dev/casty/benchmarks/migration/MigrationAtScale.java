@@ -34,7 +34,7 @@ final class MigrationAtScale {
                 p99Millis(cents, system, after(BASELINE)); // warm-up
                 System.out.printf("p99 before: %.1f ms%n", p99Millis(cents, system, after(BASELINE)));
                 long start = System.nanoTime();
-                var migration = cents.as(() -> system.inspector().operations().migrate("Wallet", any -> {}));
+                var migration = cents.as(() -> system.inspector().operations().migrate("Wallet", _ -> {}));
                 System.out.printf("p99 during: %.1f ms%n", p99Millis(cents, system, migration::isDone));
                 System.out.printf(
                         "%s in %d s%n",

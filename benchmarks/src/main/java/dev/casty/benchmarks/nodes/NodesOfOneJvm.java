@@ -84,7 +84,7 @@ final class NodesOfOneJvm {
     private static boolean isSocket(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // closed after the folder was listed
         }
     }

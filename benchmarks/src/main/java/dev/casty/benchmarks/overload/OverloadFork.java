@@ -50,10 +50,8 @@ public final class OverloadFork {
                 Long.parseLong(args[4]) * 1_000));
         double capacity = fork.capacity();
         new Reading("capacity", capacity).print();
-        long slowest = IntStream.range(0, PROBES)
-                .mapToLong(any -> fork.latency())
-                .max()
-                .orElseThrow();
+        long slowest =
+                IntStream.range(0, PROBES).mapToLong(_ -> fork.latency()).max().orElseThrow();
         for (var each : args[6].split(",", -1)) {
             int factor = Integer.parseInt(each);
             fork.openLoad(factor, capacity, Integer.parseInt(args[5]));
@@ -70,7 +68,7 @@ public final class OverloadFork {
                     ActorSystem.builder().journal(PostgresJournal.at(url)).build());
         }
         return IntStream.range(0, nodes)
-                .<ActorSystem>mapToObj(any -> ClusterSystem.start(ClusterConfig.lan()
+                .<ActorSystem>mapToObj(_ -> ClusterSystem.start(ClusterConfig.lan()
                         .bindHost(Deployment.HOST)
                         .port(0)
                         .lease(Deployment.MAX_PAUSE)

@@ -68,7 +68,7 @@ final class Requests {
                 to.within(tx).ask(booking);
             });
             return true;
-        } catch (AskException e) {
+        } catch (AskException _) {
             return false;
         }
     }

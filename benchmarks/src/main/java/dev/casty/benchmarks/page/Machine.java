@@ -28,7 +28,7 @@ public final class Machine {
         try {
             var line = Files.readString(LOAD);
             return line.substring(0, line.indexOf(' '));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "unknown";
         }
     }
@@ -39,7 +39,7 @@ public final class Machine {
                     .map(line -> line.substring(line.indexOf(':') + 1).trim())
                     .findFirst()
                     .orElse(System.getProperty("os.arch"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return System.getProperty("os.arch");
         }
     }

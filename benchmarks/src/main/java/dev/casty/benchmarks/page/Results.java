@@ -20,7 +20,7 @@ public final class Results<S extends Enum<S>> {
 
     /** Records the outcome of a fork. */
     public void add(S subject, Outcome outcome) {
-        forks.computeIfAbsent(subject, each -> new ForkResults()).add(outcome);
+        forks.computeIfAbsent(subject, _ -> new ForkResults()).add(outcome);
     }
 
     /** Runs the forks in an {@link Alternation}, and prints and records their outcomes. */

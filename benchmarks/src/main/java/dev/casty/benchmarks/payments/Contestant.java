@@ -95,7 +95,7 @@ final class Contestant implements AutoCloseable {
 
     /** Returns the warm-up that has prepared this JVM for a load, which is empty if there was none. */
     WarmUpCurve curve(PaymentLoad load) {
-        return warmUps.computeIfAbsent(load.warmUpLoad(), any -> new WarmUpCurve());
+        return warmUps.computeIfAbsent(load.warmUpLoad(), _ -> new WarmUpCurve());
     }
 
     /** Runs a load at full speed until the JIT compiler is idle, or the time is up. */

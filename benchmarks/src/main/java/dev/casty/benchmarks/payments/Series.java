@@ -48,7 +48,7 @@ final class Series {
     }
 
     Spread of(Metric metric) {
-        return values.computeIfAbsent(metric, any -> new Spread());
+        return values.computeIfAbsent(metric, _ -> new Spread());
     }
 
     String notes() {

@@ -88,7 +88,7 @@ final class ArterySystems implements Scenario {
     public long run(long size) {
         return switch (traffic) {
             case ONE -> one(size);
-            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, i -> ask(QUESTION));
+            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, _ -> ask(QUESTION));
             case TELLS -> tells(size);
         };
     }

@@ -35,7 +35,7 @@ final class CastyNodes implements Scenario {
     public long run(long size) {
         return switch (traffic) {
             case ONE -> one(size);
-            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, i -> clerk.askAsync(new Clerk.Question(1)));
+            case WINDOW -> AskWindow.ask(Traffic.IN_FLIGHT, size, _ -> clerk.askAsync(new Clerk.Question(1)));
             case TELLS -> tells(size);
         };
     }

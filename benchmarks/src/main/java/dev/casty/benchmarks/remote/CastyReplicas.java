@@ -63,7 +63,7 @@ final class CastyReplicas implements Scenario {
                 if (found.ask(new Ledger.Where()).equals(address)) {
                     return found;
                 }
-            } catch (AskException e) {
+            } catch (AskException _) {
                 // The cluster is still forming.
             }
         }
@@ -74,7 +74,7 @@ final class CastyReplicas implements Scenario {
     public long run(long size) {
         return traffic == Traffic.ONE
                 ? one(size)
-                : AskWindow.ask(Traffic.IN_FLIGHT, size, i -> ledger.askAsync(new Ledger.Add(1)));
+                : AskWindow.ask(Traffic.IN_FLIGHT, size, _ -> ledger.askAsync(new Ledger.Add(1)));
     }
 
     private long one(long size) {

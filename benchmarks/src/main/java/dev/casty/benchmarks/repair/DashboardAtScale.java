@@ -149,6 +149,6 @@ final class DashboardAtScale {
     }
 
     private static void add(Map<String, List<Long>> millis, String what, long startNanos) {
-        millis.computeIfAbsent(what, any -> new ArrayList<>()).add(RepairAtScale.millisSince(startNanos));
+        millis.computeIfAbsent(what, _ -> new ArrayList<>()).add(RepairAtScale.millisSince(startNanos));
     }
 }

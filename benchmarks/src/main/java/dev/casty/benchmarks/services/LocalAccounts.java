@@ -70,7 +70,7 @@ final class LocalAccounts implements AutoCloseable {
 
     private int ask(AccountRef[] receivers, Account.Credit credit) {
         if (inFlight == 1) {
-            IntStream.range(0, batch).forEach(i -> receivers[0].ask(credit));
+            IntStream.range(0, batch).forEach(_ -> receivers[0].ask(credit));
         } else {
             AskWindow.ask(inFlight, batch, i -> receivers[(int) (i % owners.length)].askAsync(credit));
         }

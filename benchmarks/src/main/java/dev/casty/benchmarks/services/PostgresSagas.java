@@ -39,7 +39,7 @@ final class PostgresSagas {
     }
 
     private long run(int sagas, int calls) {
-        return AskWindow.ask(sagas, sagas, i -> {
+        return AskWindow.ask(sagas, sagas, _ -> {
             var journey = JourneyRef.of(system, started++);
             journey.send(new Journey.Plan(calls));
             return journey.askAsync(new GetResult());

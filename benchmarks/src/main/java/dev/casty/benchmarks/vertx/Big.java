@@ -51,7 +51,7 @@ final class Big extends VertxScenario {
         void receive(Message<Object> message) {
             switch (message.body()) {
                 case Ping received -> send(received.from, PONG);
-                case Pong pong -> {
+                case Pong _ -> {
                     if (++pongs == pings) {
                         tally.add(pongs);
                     } else {

@@ -110,11 +110,11 @@ final class Chameneos extends VertxScenario {
                     changeTo(color.meet(meet.color));
                 }
                 case Change change -> changeTo(color.meet(change.color));
-                case Begin begin -> {
+                case Begin _ -> {
                     meetings = 0;
                     send(MALL, new Come(address, color));
                 }
-                case End end -> send(MALL, new Went(meetings));
+                case End _ -> send(MALL, new Went(meetings));
                 default -> throw new IllegalArgumentException(message.toString());
             }
         }

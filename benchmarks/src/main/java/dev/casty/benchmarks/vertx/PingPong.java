@@ -54,7 +54,7 @@ final class PingPong extends VertxScenario {
         @Override
         void receive(Message<Object> message) {
             switch (message.body()) {
-                case Pong pong -> {
+                case Pong _ -> {
                     if (++pongs == rounds) {
                         tally.add(pongs);
                     } else {

@@ -45,14 +45,14 @@ final class JournalAuthority implements Authority {
         if (before == null) {
             begin(name, operation, result);
         } else {
-            var unused = before.whenComplete((register, failure) -> begin(name, operation, result));
+            var _ = before.whenComplete((register, failure) -> begin(name, operation, result));
         }
         return result;
     }
 
     private void begin(
             String name, Supplier<CompletableFuture<Register>> operation, CompletableFuture<Register> result) {
-        var unused = operation.get().whenComplete((register, failure) -> {
+        var _ = operation.get().whenComplete((register, failure) -> {
             synchronized (last) {
                 last.remove(name, result);
             }

@@ -83,7 +83,7 @@ record CertificateArguments(String synopsis, Map<String, String> options) {
         var name = required("--folder", "the folder for the files of the CA and its nodes");
         try {
             return new CertificateFolder(Path.of(name));
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             throw new UsageException("'" + name + "' is not a valid folder name");
         }
     }
@@ -103,7 +103,7 @@ record CertificateArguments(String synopsis, Map<String, String> options) {
             if (days >= 1 && days <= MAX_DAYS) {
                 return Duration.ofDays(days);
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // Reported below.
         }
         throw new UsageException("--days must be between 1 and " + MAX_DAYS + ", but was '" + text + "'");

@@ -53,7 +53,7 @@ public final class HostName {
         try {
             return new HostName(
                     address, IP_ADDRESS, InetAddress.getByName(address).getAddress());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             throw invalidHost(address);
         }
     }

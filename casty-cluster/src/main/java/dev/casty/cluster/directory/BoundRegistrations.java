@@ -166,7 +166,7 @@ final class BoundRegistrations {
 
     /** Rereads the sequence number, which is uncertain after a failed write. If that fails, writing stops. */
     private void retry(Bucket bucket) {
-        var unused = journal.readAsync(bucket.key).whenComplete((stored, failure) -> {
+        var _ = journal.readAsync(bucket.key).whenComplete((stored, failure) -> {
             if (stored != null) {
                 loop.dispatch(() -> {
                     bucket.records = stored.sequence();

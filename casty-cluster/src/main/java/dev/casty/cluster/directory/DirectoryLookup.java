@@ -102,7 +102,7 @@ public final class DirectoryLookup implements ActorLocator {
                 case Refused refused -> searches.fail(target, refused.failure());
                 case AskHome ask -> askHome(target, encoded, ask.home());
                 case AskHost ask -> throw new AssertionError(ask);
-                case Later later -> locateAgain(target);
+                case Later _ -> locateAgain(target);
             }
         });
     }
@@ -227,9 +227,9 @@ public final class DirectoryLookup implements ActorLocator {
                             FailureCodec.write(
                                     out.writeByte(REFUSED), refused.failure().get());
                         // The two nodes disagree about the membership.
-                        case AskHome home -> out.writeByte(NOT_HOME);
+                        case AskHome _ -> out.writeByte(NOT_HOME);
                         case AskHost ask -> throw new AssertionError(ask);
-                        case Later later -> out.writeByte(NOT_HOME);
+                        case Later _ -> out.writeByte(NOT_HOME);
                     }
                 }));
     }

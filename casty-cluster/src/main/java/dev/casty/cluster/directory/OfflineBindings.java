@@ -61,7 +61,7 @@ public final class OfflineBindings {
     public void add(String name, EncodedSpec encoded) {
         var bound = new EncodedSpec(encoded.type(), encoded.bytes(), true);
         var registration = new Registration(name, bound, PLACEHOLDER_HOST, 1, Registration.State.ACTIVE);
-        registration.write(written.computeIfAbsent(BoundRegistrations.bucketOf(name), any -> Unpooled.buffer())
+        registration.write(written.computeIfAbsent(BoundRegistrations.bucketOf(name), _ -> Unpooled.buffer())
                 .writeBoolean(true));
     }
 

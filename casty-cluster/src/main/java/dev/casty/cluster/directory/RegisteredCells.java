@@ -63,7 +63,7 @@ public final class RegisteredCells implements HostedActors {
     String roleOf(EncodedSpec encoded) {
         try {
             return factory.typeOf(encoded).role();
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return ActorType.MAIN_ROLE;
         }
     }

@@ -117,7 +117,7 @@ public final class Registrar implements BoundDeletions {
             then.run();
             return;
         }
-        var unused = journal.readAsync(ActorPaths.pathOf(name))
+        var _ = journal.readAsync(ActorPaths.pathOf(name))
                 .whenComplete((stored, failure) -> loop.execute(() -> {
                     if (stored != null
                             && ReservedFields.isTombstone(stored.entries())
@@ -137,7 +137,7 @@ public final class Registrar implements BoundDeletions {
         }
         try {
             cells.spawn(registration, given);
-        } catch (UnknownTypeException e) {
+        } catch (UnknownTypeException _) {
             // The first message retries, and its sender gets the failure.
         }
     }

@@ -63,7 +63,7 @@ final class RemoteCreations {
     /** Asks the host of a proposed entry to create its actor. */
     void request(Registration proposed, Consumer<Resolution> done) {
         pending.add(proposed.name());
-        var unused = requests.send(proposed.host(), RequestKind.CREATION, proposed::write, RemoteCreations::read)
+        var _ = requests.send(proposed.host(), RequestKind.CREATION, proposed::write, RemoteCreations::read)
                 .whenComplete((response, failure) -> {
                     pending.remove(proposed.name());
                     if (response instanceof Resolution.Found(var created)) {

@@ -95,7 +95,7 @@ record CauseCodec(TypeIndex actors, Surroundings addresses, FailureAttributes at
             return isEqual || !mustBeEqual ? copy : null;
         } catch (VirtualMachineError e) {
             throw e;
-        } catch (RuntimeException | Error e) { // An accessor or the constructor threw, or a field is not serializable.
+        } catch (RuntimeException | Error _) { // An accessor or the constructor threw, or a field is not serializable.
             return null;
         }
     }

@@ -56,7 +56,7 @@ public final class DeferredCreations {
         }
         var unwritten = creation.key.equals(key) ? creation.unwrittenState() : null;
         return unwritten == null
-                ? creation.write().thenCompose(any -> fromStorage.get())
+                ? creation.write().thenCompose(_ -> fromStorage.get())
                 : CompletableFuture.completedFuture(unwritten);
     }
 
@@ -64,7 +64,7 @@ public final class DeferredCreations {
     public void flush(String key) {
         var creation = byKey.get(key);
         if (creation != null) {
-            var unused = creation.write();
+            var _ = creation.write();
         }
     }
 

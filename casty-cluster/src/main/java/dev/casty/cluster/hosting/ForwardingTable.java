@@ -41,7 +41,7 @@ final class ForwardingTable<T> {
     }
 
     void onHandedOver(Shard shard, String key, T type) {
-        handedOver.computeIfAbsent(shard, any -> new HashMap<>()).put(key, type);
+        handedOver.computeIfAbsent(shard, _ -> new HashMap<>()).put(key, type);
     }
 
     @Nullable

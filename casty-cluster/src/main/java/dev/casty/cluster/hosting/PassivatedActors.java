@@ -46,7 +46,7 @@ final class PassivatedActors<T> {
     void add(Shard shard, String key, T type) {
         remove(key);
         byKey.put(key, new Passivated<>(shard, key, type));
-        byShard.computeIfAbsent(shard, any -> new HashMap<>()).put(key, type);
+        byShard.computeIfAbsent(shard, _ -> new HashMap<>()).put(key, type);
         bytes += key.length() + OVERHEAD_BYTES;
         evictIfFull();
     }
@@ -71,7 +71,7 @@ final class PassivatedActors<T> {
         var removed = byKey.remove(key);
         if (removed != null) {
             bytes -= key.length() + OVERHEAD_BYTES;
-            byShard.computeIfPresent(removed.shard(), (any, keys) -> {
+            byShard.computeIfPresent(removed.shard(), (_, keys) -> {
                 keys.remove(key);
                 return keys.isEmpty() ? null : keys;
             });

@@ -94,7 +94,7 @@ public final class RouteHolders {
     }
 
     private ActorHolders entryOf(String key) {
-        var entry = byActor.computeIfAbsent(key, any -> new ActorHolders());
+        var entry = byActor.computeIfAbsent(key, _ -> new ActorHolders());
         if (byActor.size() > MAX_ACTORS) {
             var oldest = byActor.pollFirstEntry();
             holdersOf(ShardedName.parse(oldest.getKey()).shard())
@@ -105,7 +105,7 @@ public final class RouteHolders {
     }
 
     private ShardHolders holdersOf(Shard shard) {
-        return byShard.computeIfAbsent(shard, any -> new ShardHolders());
+        return byShard.computeIfAbsent(shard, _ -> new ShardHolders());
     }
 
     /** Returns whether any keyed actor may have a holder. Thread-safe. */

@@ -81,7 +81,7 @@ public final class ShardActivator {
             return CompletableFuture.failedFuture(new IllegalStateException("it is starting, stopping or moving"));
         }
         return task.get()
-                .whenComplete((any, failure) -> loop.execute(() -> {
+                .whenComplete((_, failure) -> loop.execute(() -> {
                     inProgress.remove(key);
                     waiters.forEach(each -> each.retry().run());
                 }));

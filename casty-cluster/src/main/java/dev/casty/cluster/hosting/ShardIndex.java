@@ -39,7 +39,7 @@ final class ShardIndex<V extends ShardIndex.Entry> {
 
     void put(String key, V value) {
         unlist(byKey.put(key, value));
-        var values = byShard.computeIfAbsent(value.shard(), any -> new ArrayList<>());
+        var values = byShard.computeIfAbsent(value.shard(), _ -> new ArrayList<>());
         setPosition(value, values.size());
         values.add(value);
     }
@@ -51,7 +51,7 @@ final class ShardIndex<V extends ShardIndex.Entry> {
     /** Fills the entry's position with the last value of its shard. */
     private void unlist(@Nullable Entry removed) {
         if (removed != null) {
-            byShard.computeIfPresent(removed.shard, (any, values) -> {
+            byShard.computeIfPresent(removed.shard, (_, values) -> {
                 var last = values.removeLast();
                 if (last != removed) {
                     values.set(removed.position, last);

@@ -53,7 +53,7 @@ public final class LeaseMonitor {
     /** Watches a lease term, revokes it if it is not renewed, and reports the outcome. */
     public void revokeIfExpired(long store, long term, Consumer<LeaseStatus> callback) {
         var leaseTerm = new LeaseTerm(store, term);
-        var callbacks = waiting.computeIfAbsent(leaseTerm, any -> new ArrayList<>());
+        var callbacks = waiting.computeIfAbsent(leaseTerm, _ -> new ArrayList<>());
         callbacks.add(callback);
         if (callbacks.size() == 1) {
             read(leaseTerm);

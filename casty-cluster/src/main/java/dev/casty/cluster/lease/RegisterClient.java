@@ -48,7 +48,7 @@ public final class RegisterClient {
             loop.execute(() -> callback.accept(null));
             return;
         }
-        var unused = operation
+        var _ = operation
                 .get()
                 .whenComplete((register, failure) ->
                         loop.execute(() -> callback.accept(generations.isCurrent(generation) ? register : null)));

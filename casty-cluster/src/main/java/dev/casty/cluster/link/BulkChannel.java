@@ -82,7 +82,7 @@ public final class BulkChannel {
                     .writeBoolean(isLast)
                     .writeBytes(item, length));
             if (isLast) {
-                queuedByStream.computeIfPresent(queue.remove().stream(), (any, count) -> count == 1 ? null : count - 1);
+                queuedByStream.computeIfPresent(queue.remove().stream(), (_, count) -> count == 1 ? null : count - 1);
             }
             credit -= length;
             queuedBytes -= length;

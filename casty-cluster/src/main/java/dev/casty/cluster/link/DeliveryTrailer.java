@@ -125,7 +125,7 @@ public final class DeliveryTrailer {
     private static long numberIn(String header, long ifMalformed) {
         try {
             return Long.parseLong(header);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return ifMalformed;
         }
     }

@@ -91,7 +91,7 @@ public final class PeerRequests {
         }
         long id = lastId.incrementAndGet();
         pending.put(id, request);
-        var unused = request.response().whenComplete((any, failure) -> pending.remove(id));
+        var _ = request.response().whenComplete((_, failure) -> pending.remove(id));
         if (!links.to(to).send(out -> {
             Primitives.writeVarint(out.writeByte(ItemKind.REQUEST), id);
             out.writeByte(kind.code);
@@ -111,7 +111,7 @@ public final class PeerRequests {
             refuse(from, id, "it does not answer such requests");
             return;
         }
-        var unused = service.answer(from.peer(), item)
+        var _ = service.answer(from.peer(), item)
                 .thenApply(body -> encode(id, body))
                 .whenComplete((response, failure) -> {
                     if (failure == null) {

@@ -85,7 +85,7 @@ public final class RemoteBackpressure {
 
     /** Pauses sending to an actor. */
     public void pause(ActorAddress actor) {
-        holds.computeIfAbsent(actor, any -> new Hold(loop.nanoTime()));
+        holds.computeIfAbsent(actor, _ -> new Hold(loop.nanoTime()));
     }
 
     public void resume(ActorAddress actor) {

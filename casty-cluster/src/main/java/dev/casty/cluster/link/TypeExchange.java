@@ -97,7 +97,7 @@ public final class TypeExchange {
             if (in.hasRemaining() && in.nextType() == ValueType.INTEGER) {
                 keep(in.unpackLong(), in.unpackString());
             }
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             // The error is reported when the value itself is decoded.
         }
     }
@@ -118,7 +118,7 @@ public final class TypeExchange {
             for (int i = 0; i < Math.min(count, MAX_HEADERS); i++) {
                 headers.put(in.unpackString(), in.unpackString());
             }
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             // The trailer held only the marker. The message can be handled without headers.
         }
         return Collections.unmodifiableMap(headers);

@@ -46,7 +46,7 @@ final class AntiEntropy {
         if (live.size() == 0) {
             contactSeeds();
         } else if (periods % PERIODS_BETWEEN_COMPARISONS == 0) {
-            live.sample(1, each -> true)
+            live.sample(1, _ -> true)
                     .forEach(
                             each -> compareWith(each, members.states().digests().toCompare()));
         }

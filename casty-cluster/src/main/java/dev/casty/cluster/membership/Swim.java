@@ -81,7 +81,7 @@ public final class Swim {
         var notice = new Gossip(self, List.of(members.states().own().rumor()));
         members.states()
                 .live()
-                .sample(MAX_LEAVE_NOTICES, each -> true)
+                .sample(MAX_LEAVE_NOTICES, _ -> true)
                 .forEach(each -> effects.send(each.address(), notice));
     }
 
@@ -167,7 +167,7 @@ public final class Swim {
             case PingRequest request -> indirectPings.onRequest(request, prober.nextNumber(), now);
             case Nack nack -> prober.onNack(nack);
             case WrongPeer wrongPeer -> onWrongPeer(wrongPeer, now);
-            case Gossip gossip -> {}
+            case Gossip _ -> {}
             case Compare compare -> antiEntropy.onCompare(compare);
             case State state -> {
                 antiEntropy.onState(state);

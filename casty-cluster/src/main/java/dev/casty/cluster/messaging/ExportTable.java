@@ -54,7 +54,7 @@ public final class ExportTable {
             return known;
         }
         sweep();
-        return numbers.computeIfAbsent(key, any -> {
+        return numbers.computeIfAbsent(key, _ -> {
             long number = lastNumber.incrementAndGet();
             byNumber.put(number, exported);
             return number;

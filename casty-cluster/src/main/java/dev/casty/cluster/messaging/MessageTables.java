@@ -35,7 +35,7 @@ public final class MessageTables {
     }
 
     private MessageTable add(MessageCodecs key, Protocol protocol, String owner) {
-        return tables.computeIfAbsent(key, any -> {
+        return tables.computeIfAbsent(key, _ -> {
             var table = new MessageTable(protocol, owner);
             for (int number = 0; number < protocol.messages().size(); number++) {
                 codecsById.put(table.id(number), protocol.codecs().message(number));

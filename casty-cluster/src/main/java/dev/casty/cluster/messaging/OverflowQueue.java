@@ -87,7 +87,7 @@ final class OverflowQueue {
             return false;
         }
         bytes += size;
-        var backlog = backlogs.computeIfAbsent(message.to(), any -> new ActorBacklog());
+        var backlog = backlogs.computeIfAbsent(message.to(), _ -> new ActorBacklog());
         backlog.messages.add(message.copy());
         backlog.bytes += size;
         long now = loop.nanoTime();

@@ -28,7 +28,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
     /** Spawns the receiver of a delivery, or its top-level ancestor, from the spec that the sender has stored. */
     void spawnReceiver(String path, byte[] storedSpec) {
         var root = ShardedName.rootOf(path);
-        var unused = read(root).thenAccept(stored -> {
+        var _ = read(root).thenAccept(stored -> {
             if (completeSpecOf(stored) == null && (root.equals(path) || !isDeleted(stored))) {
                 spawn(path, storedSpec);
             }
@@ -37,7 +37,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
 
     /** Spawns the top-level ancestor of a due child from the spec that the child has stored. */
     void spawnAncestor(String child) {
-        var unused = read(ShardedName.rootOf(child)).thenAcceptBoth(read(child), (root, stored) -> {
+        var _ = read(ShardedName.rootOf(child)).thenAcceptBoth(read(child), (root, stored) -> {
             var spec = completeSpecOf(stored);
             if (spec != null && completeSpecOf(root) == null && !isDeleted(root)) {
                 spawn(child, new ClusterSpec(spec.type(), spec.bytes()).toStoredSpec());
@@ -68,7 +68,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
         try {
             ActorSpec<?> spec = local.readSpec(root.key(), storedSpec);
             if (spec.durable() && !root.isSingleton()) {
-                var unused = targets.actor(root.name(), spec.scope(ClusterScope.cluster()));
+                var _ = targets.actor(root.name(), spec.scope(ClusterScope.cluster()));
             }
         } catch (CodecException | IllegalArgumentException e) {
             local.wakeUpRefused(path, String.valueOf(e.getMessage()));

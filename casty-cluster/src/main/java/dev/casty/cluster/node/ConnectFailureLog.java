@@ -35,8 +35,7 @@ final class ConnectFailureLog {
     void record(NodeAddress node, ConnectFailure cause) {
         if (failures.size() < MAX_NODES || failures.containsKey(node.toString())) {
             var now = Instant.ofEpochMilli(wallMillis.getAsLong()).truncatedTo(ChronoUnit.SECONDS);
-            failures.merge(
-                    node.toString(), new Failure(cause, now), (before, any) -> new Failure(cause, before.since()));
+            failures.merge(node.toString(), new Failure(cause, now), (before, _) -> new Failure(cause, before.since()));
         }
     }
 

@@ -200,7 +200,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
         keyedScope.awaitResult();
         try {
             if (startsSchedules) {
-                startSchedules(any -> true);
+                startSchedules(_ -> true);
             }
         } catch (RuntimeException e) {
             close();
@@ -211,7 +211,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
 
     /** Starts the selected schedules if this node has the role {@code main}, and returns the names of all. */
     public List<String> startSchedules(Predicate<String> selected) {
-        return node.local().startSchedules(selected.and(any -> wiring.roles.isMain()));
+        return node.local().startSchedules(selected.and(_ -> wiring.roles.isMain()));
     }
 
     /** Leaves again gracefully if this application version can't run the actors of the other members. */
@@ -463,7 +463,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, P
         shutdown.run();
         try {
             shutdown.get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the node could not be closed: " + e.getCause(), e.getCause());

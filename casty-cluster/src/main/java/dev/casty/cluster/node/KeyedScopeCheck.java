@@ -34,7 +34,7 @@ final class KeyedScopeCheck {
                 wiring.sharding.network()::announce,
                 () -> Instant.ofEpochMilli(wiring.local.wallMillis()));
         monitor = ReplicatedStorage.of(wiring.sharding)
-                .filter(any -> !keys.isEmpty())
+                .filter(_ -> !keys.isEmpty())
                 .map(each -> new KeyedScopeMonitor(
                         nameOf(configured), nameOf(effective), keys, keyed::isInUse, each.census(), cluster))
                 .orElse(null);

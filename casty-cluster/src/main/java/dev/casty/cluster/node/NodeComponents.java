@@ -232,7 +232,7 @@ final class NodeComponents {
         stops = new StopAnnouncer(shardContext, sharding.holders(), directory.registrar());
         shards = new NodeShards(sharding, loop);
         discovery = switch (mode) {
-            case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
+            case StorageMode.WithFounders _ -> PeerDiscovery.SEEDS_ONLY;
             case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
             case StorageMode.WithSharedJournal shared -> new SharedJournalDiscovery(this, shared, config.clusterId());
         };

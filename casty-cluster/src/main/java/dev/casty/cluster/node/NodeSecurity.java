@@ -114,7 +114,7 @@ final class NodeSecurity {
     /** A failure needs no report of its own, because the node's lease fails with it. */
     private static void refreshLater(PublishedIdentities identities, Loop loop) {
         loop.execute(() -> loop.schedule(REFRESH_NANOS, () -> {
-            var unused = identities.refresh().whenComplete((done, failure) -> refreshLater(identities, loop));
+            var _ = identities.refresh().whenComplete((done, failure) -> refreshLater(identities, loop));
         }));
     }
 }

@@ -54,7 +54,7 @@ final class NodeShards implements ShardedStates {
     }
 
     private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> task) {
-        return CompletableFuture.completedFuture(true).thenComposeAsync(any -> task.get(), loop::execute);
+        return CompletableFuture.completedFuture(true).thenComposeAsync(_ -> task.get(), loop::execute);
     }
 
     @Override

@@ -36,7 +36,7 @@ final class RoleCoverage {
         needed.put(ActorType.MAIN_ROLE, new TreeSet<>());
         for (var each : types.all().values()) {
             if (!each.role().equals(ActorType.MAIN_ROLE)) {
-                needed.computeIfAbsent(each.role(), any -> new TreeSet<>()).add(each.name());
+                needed.computeIfAbsent(each.role(), _ -> new TreeSet<>()).add(each.name());
             }
         }
     }
@@ -51,7 +51,7 @@ final class RoleCoverage {
                 warnings.add(Health.Reason.warning(
                         "no member has the role " + role + ", so asks to " + affected
                                 + " fail, and deliveries and calls wait. Start a node with that role",
-                        missingSince.computeIfAbsent(role, any -> clock.instant())));
+                        missingSince.computeIfAbsent(role, _ -> clock.instant())));
             }
         });
         return warnings;

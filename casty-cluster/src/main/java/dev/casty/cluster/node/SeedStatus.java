@@ -24,7 +24,7 @@ final class SeedStatus {
     private final Map<NodeAddress, ConnectFailure> failures = new ConcurrentHashMap<>();
 
     SeedStatus(NodeAddress self, List<NodeAddress> seeds) {
-        this(self, seeds, any -> false);
+        this(self, seeds, _ -> false);
     }
 
     /**

@@ -38,7 +38,7 @@ final class StaleReplicaDetector {
     /** Returns the newest assignment that the journals have accepted for a shard, and caches it. */
     ShardAssignment assignmentOf(Shard shard) {
         return assignments.computeIfAbsent(
-                shard, any -> ShardAssignment.of(Acceptor.highestAccepted(journals, ShardAssignment.register(shard))));
+                shard, _ -> ShardAssignment.of(Acceptor.highestAccepted(journals, ShardAssignment.register(shard))));
     }
 
     /** Judges an actor by the heads of its replicas, which are keyed by the index of their journal. */

@@ -73,7 +73,7 @@ public final class OwnershipLog {
             loop.schedule(BATCH_NANOS, this::flush);
         }
         if (batch.size() < MAX_LINES || batch.containsKey(line)) {
-            batch.computeIfAbsent(line, any -> new LinkedHashSet<>()).add(shard);
+            batch.computeIfAbsent(line, _ -> new LinkedHashSet<>()).add(shard);
         }
     }
 

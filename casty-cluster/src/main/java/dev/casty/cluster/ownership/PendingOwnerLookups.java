@@ -20,7 +20,7 @@ final class PendingOwnerLookups {
 
     /** Adds a callback, and returns whether it is the first for the shard. */
     boolean add(Shard shard, Consumer<ShardOwner> callback) {
-        var callbacks = waiting.computeIfAbsent(shard, any -> new ArrayList<>());
+        var callbacks = waiting.computeIfAbsent(shard, _ -> new ArrayList<>());
         callbacks.add(callback);
         return callbacks.size() == 1;
     }

@@ -44,7 +44,7 @@ public final class RosterTracker {
     private StorageRoster roster = initialRoster;
     private Placement placement = Placement.empty();
 
-    private Predicate<StorageRoster> admission = any -> true;
+    private Predicate<StorageRoster> admission = _ -> true;
     private boolean hasBeenRead;
     private Set<Long> retained = Set.of();
     private boolean busy;
@@ -246,7 +246,7 @@ public final class RosterTracker {
 
     private void write(long version, StorageRoster next) {
         registers.change(
-                StorageRoster.REGISTER, version, next.toBytes(), result -> adopt(result, any -> onOperationDone()));
+                StorageRoster.REGISTER, version, next.toBytes(), result -> adopt(result, _ -> onOperationDone()));
     }
 
     /** Callbacks that were added during the operation need a read that starts after them. */

@@ -18,8 +18,8 @@ final class MemoryReplicaMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryReplicaMonitor.class);
     private static final long CHECK_NANOS = 1_000_000_000;
     private static final String PROBLEM = "has no journal, so it keeps replicas of durable actors in memory and loses"
-        + " them when it stops. Give it a journal, as with journal(FileJournal.at(path)). With QUORUM or ALL, it also"
-        + " suffices that as many other nodes have one as an actor has replicas";
+            + " them when it stops. Give it a journal, as with journal(FileJournal.at(path)). With QUORUM or ALL, it also"
+            + " suffices that as many other nodes have one as an actor has replicas";
 
     private final String node;
     private final Loop loop;
@@ -52,7 +52,7 @@ final class MemoryReplicaMonitor {
     /** One shard is enough to keep the warning, so the others are looked up only once it has moved. */
     private void check() {
         var shard = shards.getFirst();
-        var unused = isStillHeld.apply(shard).thenAccept(isHeld -> {
+        var _ = isStillHeld.apply(shard).thenAccept(isHeld -> {
             if (!isHeld) {
                 shards.remove(shard);
             }

@@ -147,7 +147,7 @@ public final class ReplicatedStorage implements ShardStorage {
     /** Every member holds replicas with {@code ONE}, whether or not it has a journal. */
     private CompletionStage<Boolean> holds(Shard shard) {
         return ownership()
-                .filter(any -> shard.consistency() != Consistency.ONE)
+                .filter(_ -> shard.consistency() != Consistency.ONE)
                 .map(each -> each.holds(shard))
                 .orElseGet(() -> CompletableFuture.completedFuture(true));
     }

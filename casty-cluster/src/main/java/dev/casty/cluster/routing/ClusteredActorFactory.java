@@ -87,7 +87,7 @@ public final class ClusteredActorFactory {
     public boolean adopt(HostedActor cell, EncodedSpec wanted) {
         try {
             return cell.adopt(wanted.spec(typeOf(wanted), addresses));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return true; // This node could not create the replacement.
         }
     }
@@ -99,9 +99,9 @@ public final class ClusteredActorFactory {
     /** Returns whether this program version has a constructor for the spec's arguments. */
     public boolean canCreate(EncodedSpec encoded) {
         try {
-            var unused = encoded.spec(typeOf(encoded), addresses);
+            var _ = encoded.spec(typeOf(encoded), addresses);
             return true;
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return false;
         }
     }

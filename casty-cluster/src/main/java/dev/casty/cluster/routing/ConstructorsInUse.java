@@ -26,7 +26,7 @@ public final class ConstructorsInUse {
 
     void add(String type, String signature) {
         if (signatures.size() < MAX_TYPES - RESERVED_TYPES || signatures.containsKey(type)) {
-            var known = signatures.computeIfAbsent(type, any -> ConcurrentHashMap.newKeySet());
+            var known = signatures.computeIfAbsent(type, _ -> ConcurrentHashMap.newKeySet());
             if (known.size() < MAX_CONSTRUCTORS) {
                 known.add(signature);
             }

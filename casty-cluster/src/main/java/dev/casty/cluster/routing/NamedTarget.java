@@ -270,7 +270,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
                 !(command instanceof ActorCommand.Stop
                         || command instanceof ActorCommand.Unwatch
                         || command instanceof RouteOrder.Delayed);
-            case Barrier barrier -> false;
+            case Barrier _ -> false;
             case PendingAsk ask
             when ask.message() instanceof EventRequest request ->
                 request instanceof EventRequest.Read read && read.createsActor();
@@ -357,7 +357,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         if (replaced == null || !cell.equals(replaced.cell())) {
             return false;
         }
-        var unused = replaced.started().thenRun(task);
+        var _ = replaced.started().thenRun(task);
         return true;
     }
 

@@ -158,7 +158,7 @@ public final class NamedTargets {
 
     private ShardRoute routeOf(Shard shard) {
         var known = shards.get(shard);
-        return known != null ? known : shards.computeIfAbsent(shard, any -> new ShardRoute(context, shard, newCache()));
+        return known != null ? known : shards.computeIfAbsent(shard, _ -> new ShardRoute(context, shard, newCache()));
     }
 
     private TargetCache cacheOf(@Nullable ShardRoute shard) {

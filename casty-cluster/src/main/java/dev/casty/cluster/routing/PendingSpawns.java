@@ -58,8 +58,8 @@ public final class PendingSpawns {
                                 in -> Primitives.readByte(in) != 0))
                 .toList();
         var timeout = context.loop().schedule(TIMEOUT_NANOS, () -> responses.forEach(each -> each.complete(false)));
-        var unused = CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-                .whenComplete((any, failure) -> {
+        var _ = CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, failure) -> {
                     timeout.cancel();
                     boolean isSpawning =
                             responses.stream().anyMatch(each -> !each.isCompletedExceptionally() && each.resultNow());

@@ -173,7 +173,7 @@ public final class ProgramCompatibility {
     private @Nullable ActorType<?, ?> findType(String name) {
         try {
             return types.require(name);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null;
         }
     }

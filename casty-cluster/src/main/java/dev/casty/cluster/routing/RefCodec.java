@@ -223,7 +223,7 @@ public record RefCodec(Peer self, ExportTable exports, TypeIndex types, Supplier
             case StoredReplyTo request -> request.write(out);
             case RemoteAsker asker -> packAsker(out, asker.link().peer(), asker.number());
             // The message was sent without an ask, so there is no reply address.
-            case ReplyTo<?> unasked -> out.packBoolean(false);
+            case ReplyTo<?> _ -> out.packBoolean(false);
             default ->
                 throw new CodecException(
                         "a recipient of class " + recipient.getClass().getName()

@@ -14,7 +14,7 @@ final class BlockingWait {
         var local = context.routing().local();
         var thread = Thread.currentThread();
         long deadline = local.nanoTime() + timeoutNanos;
-        var unused = future.whenComplete((any, failure) -> local.unpark(thread));
+        var _ = future.whenComplete((_, failure) -> local.unpark(thread));
         for (long left = timeoutNanos;
                 left > 0 && !future.isDone() && !thread.isInterrupted();
                 left = deadline - local.nanoTime()) {

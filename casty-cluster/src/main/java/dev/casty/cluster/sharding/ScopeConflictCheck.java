@@ -84,7 +84,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
         recipients.add(self);
         queries.put(requestId, new PendingQuery(recipients, callback));
         peers.forEach(each -> send(requestId, each, path, type));
-        var unused = localStates
+        var _ = localStates
                 .findInOtherScope(path, type)
                 .thenAccept(found -> loop.dispatch(() -> onResponse(requestId, self, found)));
         if (recipients.size() > 1) {
@@ -103,7 +103,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
                             Primitives.writeString(out, type);
                         },
                         in -> Primitives.readString(in, ShardedName.MAX_KEY_BYTES));
-        var unused = response.whenComplete((found, failure) ->
+        var _ = response.whenComplete((found, failure) ->
                 loop.dispatch(() -> onResponse(requestId, to, failure != null || found.isEmpty() ? null : found)));
     }
 

@@ -133,7 +133,7 @@ public final class ScopeExchange {
     private CompletableFuture<Boolean> announceLocal(ScopedKind used) {
         var done = new CompletableFuture<Boolean>();
         context.loop().execute(() -> {
-            var unused = announce(used).acknowledged.thenAccept(done::complete);
+            var _ = announce(used).acknowledged.thenAccept(done::complete);
             context.loop().schedule(ScopeConflictCheck.TIMEOUT_NANOS, () -> {
                 localAnnouncements.remove(used);
                 done.complete(false);
@@ -165,7 +165,7 @@ public final class ScopeExchange {
         } else if (awaited.settled.isDone()) {
             result.accept(awaited.hasMajority());
         } else {
-            var unused = awaited.settled.thenRun(
+            var _ = awaited.settled.thenRun(
                     () -> context.loop().execute(() -> result.accept(awaited.hasMajority() && isUncontested(used))));
         }
     }
@@ -252,7 +252,7 @@ public final class ScopeExchange {
 
     private void send(
             Peer to, boolean isComplete, ScopeSummary sent, Consumer<ScopeSummary> onResponse, Runnable onEnd) {
-        var unused = context.links()
+        var _ = context.links()
                 .requests()
                 .send(to, RequestKind.SCOPES, out -> sent.write(out.writeBoolean(isComplete)), ScopeSummary::read)
                 .whenComplete((response, failure) -> context.loop().dispatch(() -> {

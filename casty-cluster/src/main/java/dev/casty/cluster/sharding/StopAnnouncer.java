@@ -67,7 +67,7 @@ public final class StopAnnouncer {
         // On the loop, so that the notice follows every response that has reported the actor as running.
         context.loop().dispatch(() -> {
             var notices = isSharded ? noticesOfSharded(name, isKeyed, isDeletion) : noticesOfBound(name, keepsEntry);
-            var unused = send(name, notices).whenComplete((any, failure) -> done.complete(true));
+            var _ = send(name, notices).whenComplete((_, failure) -> done.complete(true));
         });
         return done;
     }
@@ -119,7 +119,7 @@ public final class StopAnnouncer {
         var all = CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
         var timeout = context.loop().schedule(TIMEOUT_NANOS, () -> giveUp(awaited));
         pending.put(name, all);
-        var unused = all.whenComplete((any, failure) -> {
+        var _ = all.whenComplete((_, failure) -> {
             timeout.cancel();
             pending.remove(name, all);
         });
@@ -129,10 +129,10 @@ public final class StopAnnouncer {
     /** A request that fails counts as acknowledged, because a peer discards its routes when its session ends. */
     private CompletableFuture<Boolean> send(Peer to, StopNotice notice) {
         var acknowledgment = new CompletableFuture<Boolean>();
-        var unused = context.links()
+        var _ = context.links()
                 .requests()
                 .send(to, RequestKind.STOP_NOTICE, notice::write, in -> true)
-                .whenComplete((any, failure) -> context.loop().dispatch(() -> {
+                .whenComplete((_, failure) -> context.loop().dispatch(() -> {
                     unresponsive.remove(to);
                     acknowledgment.complete(true);
                 }));

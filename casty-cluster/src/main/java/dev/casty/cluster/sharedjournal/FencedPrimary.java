@@ -235,7 +235,7 @@ public final class FencedPrimary implements ShardPrimary {
         @Override
         public void failed(JournalException cause) {
             switch (cause) {
-                case SupersededException newer -> {
+                case SupersededException _ -> {
                     loop.execute(() -> close("another node has taken it over"));
                     receipt.failed(notOwned(key));
                 }

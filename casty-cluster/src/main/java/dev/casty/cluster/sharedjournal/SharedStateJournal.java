@@ -192,7 +192,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal, St
         var staged = Objects.requireNonNull(stamp, "stamp")
                 .owner()
                 .stage(key, own.sequence(), entry.kind(), content.withPayload(entry.payload()), commit.receipt());
-        return creations.flushed(key).thenApply(any -> staged);
+        return creations.flushed(key).thenApply(_ -> staged);
     }
 
     private void appendDraft(CommitEntry draft, Receipt receipt) {

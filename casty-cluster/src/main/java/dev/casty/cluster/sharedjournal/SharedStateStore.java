@@ -76,7 +76,7 @@ public final class SharedStateStore {
     }
 
     private <T> void completeOnLoop(CompletableFuture<T> result, Consumer<@Nullable T> callback) {
-        var unused = result.whenComplete((value, failure) -> loop.dispatch(() -> callback.accept(value)));
+        var _ = result.whenComplete((value, failure) -> loop.dispatch(() -> callback.accept(value)));
     }
 
     /**
@@ -84,7 +84,7 @@ public final class SharedStateStore {
      * the reader gets a state without entries, and {@link #refusal} gives the reason.
      */
     void read(String key, Consumer<@Nullable Stored> reader) {
-        var unused = readNow(key)
+        var _ = readNow(key)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     var ambiguous = AmbiguousStateException.in(failure);
                     if (ambiguous == null) {

@@ -54,11 +54,11 @@ public final class TransportCounters {
 
     /** Returns the counter of failed handshakes, regardless of which side refused. */
     public LongAdder refused(RefusalReason reason) {
-        return refused.computeIfAbsent(reason, any -> new LongAdder());
+        return refused.computeIfAbsent(reason, _ -> new LongAdder());
     }
 
     /** Returns the counter of frames that were dropped because their lane was full or connecting failed. */
     public LongAdder dropped(Lane lane) {
-        return dropped.computeIfAbsent(lane, any -> new LongAdder());
+        return dropped.computeIfAbsent(lane, _ -> new LongAdder());
     }
 }

@@ -134,7 +134,7 @@ public final class PendingWakeUps {
                         onRefused.accept(key, String.valueOf(e.getMessage()));
                     }
                 }
-                case Outcome.RetryLater retryLater -> owner = NO_OWNER;
+                case Outcome.RetryLater _ -> owner = NO_OWNER;
                 case Outcome.Redirect(long storageId) -> owner = storageId;
             }
         }

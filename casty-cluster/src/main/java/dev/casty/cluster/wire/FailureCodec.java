@@ -79,14 +79,14 @@ public final class FailureCodec {
     private static int kindOf(AskException failure) {
         return switch (failure) {
             case ActorStoppedException stopped -> stopped.getCause() == null ? STOPPED : STOPPED_BY_FAILURE;
-            case NoReplyException any -> NO_REPLY;
-            case UnhandledMessageException any -> UNHANDLED;
-            case MailboxFullException any -> MAILBOX_FULL;
-            case AskCycleException any -> CYCLE;
-            case UnknownTypeException any -> UNKNOWN_TYPE;
-            case OwnerUnavailableException any -> OWNER_UNAVAILABLE;
-            case NodeUnreachableException any -> NODE_UNREACHABLE;
-            case QuorumUnavailableException any -> QUORUM_UNAVAILABLE;
+            case NoReplyException _ -> NO_REPLY;
+            case UnhandledMessageException _ -> UNHANDLED;
+            case MailboxFullException _ -> MAILBOX_FULL;
+            case AskCycleException _ -> CYCLE;
+            case UnknownTypeException _ -> UNKNOWN_TYPE;
+            case OwnerUnavailableException _ -> OWNER_UNAVAILABLE;
+            case NodeUnreachableException _ -> NODE_UNREACHABLE;
+            case QuorumUnavailableException _ -> QUORUM_UNAVAILABLE;
             default -> FAILED;
         };
     }

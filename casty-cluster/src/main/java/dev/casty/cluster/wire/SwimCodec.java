@@ -58,7 +58,7 @@ public final class SwimCodec {
             }
             case Nack nack -> writeVarint(out.writeByte(NACK), nack.number());
             case WrongPeer wrongPeer -> writePeer(out.writeByte(WRONG_PEER), wrongPeer.intended());
-            case Gossip gossip -> out.writeByte(GOSSIP);
+            case Gossip _ -> out.writeByte(GOSSIP);
             case Compare compare -> {
                 writeVarint(out.writeByte(COMPARE), compare.digests().size());
                 compare.digests().forEach(out::writeLong);

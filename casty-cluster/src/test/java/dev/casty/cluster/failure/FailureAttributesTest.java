@@ -39,7 +39,7 @@ class FailureAttributesTest {
 
     @Test
     void attributesReachAnotherNodeDirectlyAndThroughASecondActor() {
-        var failures = describedBy(any -> STATUS);
+        var failures = describedBy(_ -> STATUS);
         var nested = new ActorFailedException("/stock failed", new NotSerializable());
 
         for (var thrown : List.of(new NotSerializable(), nested)) {
@@ -50,7 +50,7 @@ class FailureAttributesTest {
 
     @Test
     void theCallerOfAPinnedActorGetsTheAttributesOfAnyCause() {
-        var failures = describedBy(any -> STATUS);
+        var failures = describedBy(_ -> STATUS);
 
         for (var thrown : List.of(new NotSerializable(), new IllegalStateException("serializable"))) {
             assertThat(attributesOf(failures.readAsRemoteFailure(written(failures, thrown))
@@ -61,8 +61,8 @@ class FailureAttributesTest {
 
     @Test
     void attributesAreBounded() {
-        var failures = describedBy(any ->
-                IntStream.range(0, 100).boxed().collect(Collectors.toMap(String::valueOf, each -> "x".repeat(3000))));
+        var failures = describedBy(_ ->
+                IntStream.range(0, 100).boxed().collect(Collectors.toMap(String::valueOf, _ -> "x".repeat(3000))));
 
         assertThat(attributesOf(
                         failures.read(written(failures, new NotSerializable())).toException()))
@@ -72,7 +72,7 @@ class FailureAttributesTest {
 
     @Test
     void aDescriberThatThrowsDoesNotLoseTheFailure() {
-        var failures = describedBy(any -> {
+        var failures = describedBy(_ -> {
             throw new IllegalStateException("bug");
         });
 

@@ -21,7 +21,7 @@ class ShardEvictionsTest {
         var actors = Collections.nCopies(EvictionPacer.MAX_ACTORS, neverStops);
         var scheduler = new VirtualScheduler();
         var evictions =
-                new ShardEvictions(new SimulatedLoop(scheduler), SECOND, SECOND, any -> actors, any -> actors.size());
+                new ShardEvictions(new SimulatedLoop(scheduler), SECOND, SECOND, _ -> actors, _ -> actors.size());
         var shards = Shard.allShared().subList(0, 3);
         var stopped = new ArrayList<Integer>();
 

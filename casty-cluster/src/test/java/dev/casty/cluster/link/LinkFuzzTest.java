@@ -42,7 +42,7 @@ class LinkFuzzTest {
         try {
             decoder.run();
             accepted.incrementAndGet();
-        } catch (MalformedException e) {
+        } catch (MalformedException _) {
             rejected.incrementAndGet();
         }
     }
@@ -79,7 +79,7 @@ class LinkFuzzTest {
                     return completedFuture(out -> Primitives.writeString(out, text));
                 });
             }
-            var unused = requests.send(peer.self(), RequestKind.KEYS, out -> {}, in -> Primitives.readString(in, 10));
+            var _ = requests.send(peer.self(), RequestKind.KEYS, out -> {}, in -> Primitives.readString(in, 10));
             var item = damaged(
                     random, out -> Primitives.writeString(out.writeByte(1).writeByte(1), "some text"));
 

@@ -72,7 +72,7 @@ class TypeExchangeTest {
 
     @Test
     void aFailedSendDoesNotCountAsAnAnnouncement() {
-        here.send(INSTANT, Map.of(), out -> {}, any -> false);
+        here.send(INSTANT, Map.of(), out -> {}, _ -> false);
         send(INSTANT, 7);
 
         assertThat(sent.getFirst().readableBytes()).isEqualTo(5);

@@ -30,9 +30,9 @@ final class MessageSize {
             case PingRequest request -> number(request.number()) + peer(request.target());
             case Nack nack -> number(nack.number());
             case WrongPeer mistaken -> peer(mistaken.intended());
-            case Gossip gossip -> 0;
+            case Gossip _ -> 0;
             case Compare compare -> 1 + Long.BYTES * compare.digests().size();
-            case State state -> Long.BYTES;
+            case State _ -> Long.BYTES;
         };
         int rumors = number(message.rumors().size());
         for (var each : message.rumors()) {

@@ -85,13 +85,13 @@ class ProbeOrderTest {
             met.addAll(some);
         }
         assertThat(met).hasSize(15);
-        assertThat(order.sample(100, each -> true)).hasSize(30);
+        assertThat(order.sample(100, _ -> true)).hasSize(30);
     }
 
     @Test
     void anEmptyOrderHasNoNextPeer() {
         assertThat(order.next()).isEmpty();
-        assertThat(order.sample(3, each -> true)).isEmpty();
+        assertThat(order.sample(3, _ -> true)).isEmpty();
         order.add(peer(1));
         order.remove(peer(1));
         assertThat(order.next()).isEmpty();

@@ -41,19 +41,19 @@ class SeedStatusTest {
         var service = new NodeAddress("shop.svc", 7100);
         var search = firstPod("shop-1.shop.svc", Kind.UNKNOWN_HOST);
         assertThat(search.isAloneInDomain(service::equals)).isTrue();
-        assertThat(search.isAloneInDomain(any -> false)).isFalse();
+        assertThat(search.isAloneInDomain(_ -> false)).isFalse();
     }
 
     @Test
     void aSeedIsNotAloneInItsDomainIfAnotherSeedHasAnAddress() {
         assertThat(List.of(Kind.NOT_LISTENING, Kind.NO_RESPONSE, Kind.REFUSED))
-                .noneMatch(each -> firstPod("shop-1.shop.svc", each).isAloneInDomain(any -> true));
+                .noneMatch(each -> firstPod("shop-1.shop.svc", each).isAloneInDomain(_ -> true));
     }
 
     @Test
     void aDomainProvesNothingAboutSeedsOutsideIt() {
         assertThat(List.of(firstPod("shop-1.other.svc", Kind.UNKNOWN_HOST), seed(Kind.UNKNOWN_HOST, Kind.UNKNOWN_HOST)))
-                .noneMatch(each -> each.isAloneInDomain(any -> true));
+                .noneMatch(each -> each.isAloneInDomain(_ -> true));
     }
 
     private static SeedStatus firstPod(String otherHost, Kind failure) {

@@ -63,7 +63,7 @@ public final class CrashJournal implements OpenJournal {
     }
 
     private void keep(Written written) {
-        var keyState = state.computeIfAbsent(written.key(), any -> new KeyState());
+        var keyState = state.computeIfAbsent(written.key(), _ -> new KeyState());
         keyState.sequence = written.sequence();
         if (written.entry().kind() != Entry.Kind.CHANGE) {
             keyState.entries.clear();

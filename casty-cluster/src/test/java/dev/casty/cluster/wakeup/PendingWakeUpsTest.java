@@ -23,7 +23,7 @@ class PendingWakeUpsTest {
     private final OwnedElsewhere strategy = new OwnedElsewhere();
     private boolean ownerAlive = true;
     private final PendingWakeUps wakeUps =
-            new PendingWakeUps(any -> strategy, any -> ownerAlive, any -> false, new SimulatedLoop(agenda));
+            new PendingWakeUps(_ -> strategy, _ -> ownerAlive, _ -> false, new SimulatedLoop(agenda));
 
     private static String key(int number) {
         return new ShardedName(Consistency.QUORUM, 3, "cart-" + number).key();

@@ -41,7 +41,7 @@ record DataJobs(ActorSystem system) {
                                         + " may be missing"));
                 return new RepairResult(backup.nodes().size(), missing.size(), 0, List.of());
             });
-            var unused = result.whenComplete((any, failure) -> running.cancel(false));
+            var _ = result.whenComplete((_, failure) -> running.cancel(false));
             return result;
         };
     }
@@ -58,7 +58,7 @@ record DataJobs(ActorSystem system) {
             Consumer<MigrationResult> report = totals -> progress.accept(describe.apply(totals));
             var running = isDryRun ? operations().checkMigration(type, report) : migrate(type, report);
             var result = running.thenApply(describe);
-            var unused = result.whenComplete((any, failure) -> running.cancel(false));
+            var _ = result.whenComplete((_, failure) -> running.cancel(false));
             return result;
         };
     }

@@ -52,8 +52,8 @@ final class RepairJob {
         audit.requested(id, operator, request);
         try {
             var running = work.start(totals -> progress = totals, text -> note = text);
-            var unused = running.whenComplete((result, failure) -> end(result, failure, audit));
-            var unusedStop = stopRequested.thenRun(() -> running.cancel(false));
+            var _ = running.whenComplete((result, failure) -> end(result, failure, audit));
+            var _ = stopRequested.thenRun(() -> running.cancel(false));
         } catch (RuntimeException e) {
             end(progress, e, audit);
             throw e;

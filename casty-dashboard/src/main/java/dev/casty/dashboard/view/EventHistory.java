@@ -57,10 +57,10 @@ final class EventHistory implements AutoCloseable {
 
         static Kind of(SystemEvent event) {
             return switch (event) {
-                case SystemEvent.DeadLetter e -> DEAD_LETTER;
-                case SystemEvent.ActorFailed e -> FAILURE;
-                case SystemEvent.ActorGaveUp e -> FAILURE;
-                case SystemEvent.HookFailed e -> FAILURE;
+                case SystemEvent.DeadLetter _ -> DEAD_LETTER;
+                case SystemEvent.ActorFailed _ -> FAILURE;
+                case SystemEvent.ActorGaveUp _ -> FAILURE;
+                case SystemEvent.HookFailed _ -> FAILURE;
                 default -> OTHER;
             };
         }
@@ -127,7 +127,7 @@ final class EventHistory implements AutoCloseable {
 
     private synchronized void store(RecordedEvent recorded) {
         count(recorded.kind, recorded.time);
-        var sameKind = recent.computeIfAbsent(recorded.kind, any -> new LinkedHashMap<>());
+        var sameKind = recent.computeIfAbsent(recorded.kind, _ -> new LinkedHashMap<>());
         sameKind.merge(recorded.key(), recorded, RecordedEvent::repeatedBy);
         if (sameKind.size() > MAX_EVENTS_PER_KIND) {
             sameKind.pollFirstEntry();
@@ -157,9 +157,9 @@ final class EventHistory implements AutoCloseable {
                 new Description("stopped by supervision: " + e.reason(), "", traceOf(e.cause()));
             case SystemEvent.HookFailed e ->
                 new Description(e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()));
-            case SystemEvent.MailboxHighWater e ->
+            case SystemEvent.MailboxHighWater _ ->
                 new Description("its mailbox is growing faster than it handles messages", "", "");
-            case SystemEvent.VersionOverwritten e ->
+            case SystemEvent.VersionOverwritten _ ->
                 new Description("changes were lost: the other side of a partition wrote last", "", "");
             case SystemEvent.RequestShed e -> new Description("shed because of overload", nameOf(e.message()), "");
             case SystemEvent.EffectStuck e ->
@@ -186,7 +186,7 @@ final class EventHistory implements AutoCloseable {
             }
             var text = truncate(thrown.toString());
             return text.contains(truncate(root.toString())) ? text : text + "; caused by " + truncate(root.toString());
-        } catch (RuntimeException | Error e) { // toString() is application code
+        } catch (RuntimeException | Error _) { // toString() is application code
             return thrown.getClass().getName();
         }
     }
@@ -195,7 +195,7 @@ final class EventHistory implements AutoCloseable {
         var text = new StringWriter();
         try {
             thrown.printStackTrace(new PrintWriter(text, true));
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | Error _) {
             return thrown.getClass().getName();
         }
         return truncate(text.toString());

@@ -23,7 +23,7 @@ final class FailureCounts implements SystemListener {
     }
 
     private synchronized void count(String type) {
-        byMinute.computeIfAbsent(advance(), any -> new HashMap<>()).merge(type, 1L, Long::sum);
+        byMinute.computeIfAbsent(advance(), _ -> new HashMap<>()).merge(type, 1L, Long::sum);
     }
 
     synchronized Map<String, Long> byClass() {

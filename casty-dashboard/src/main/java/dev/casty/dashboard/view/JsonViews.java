@@ -84,7 +84,7 @@ final class JsonViews {
         return switch (value) {
             case Value.Text(var text, int omitted) -> omitted == 0 ? text : text + "... " + omitted + " more chars";
             case Value.Literal(var text) -> literal(text);
-            case Value.Hidden hidden -> object(HIDDEN, true);
+            case Value.Hidden _ -> object(HIDDEN, true);
             case Value.Items(var values, long omitted) -> items(values, omitted);
             case Value.Entries(var entries, long omitted) -> {
                 var all = new LinkedHashMap<String, @Nullable Object>();
@@ -107,7 +107,7 @@ final class JsonViews {
     }
 
     private static String key(Value key) {
-        return key instanceof Value.Text(var text, int omitted) ? text : Json.write(of(key));
+        return key instanceof Value.Text(var text, int _) ? text : Json.write(of(key));
     }
 
     private static @Nullable Object literal(String text) {

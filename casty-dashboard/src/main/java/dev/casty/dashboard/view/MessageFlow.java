@@ -83,7 +83,7 @@ final class MessageFlow implements AutoCloseable {
                     message.name());
             var count = counts.get(edge);
             if (count == null && counts.size() < MAX_EDGES) {
-                count = counts.computeIfAbsent(edge, any -> new LongAdder());
+                count = counts.computeIfAbsent(edge, _ -> new LongAdder());
             }
             if (count != null) {
                 count.increment();
@@ -133,7 +133,7 @@ final class MessageFlow implements AutoCloseable {
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             recentWindows = List.of();

@@ -51,7 +51,7 @@ final class SlowReads<T> {
         if (reads.size() >= MAX_READS && !reads.containsKey(key)) {
             throw new StatusException(Response.UNAVAILABLE, "too many requests are waiting for the journal");
         }
-        return reads.computeIfAbsent(key, any -> {
+        return reads.computeIfAbsent(key, _ -> {
             // A journal may block before it returns its future.
             var result = CompletableFuture.completedFuture(source)
                     .thenComposeAsync(Supplier::get, Thread::startVirtualThread);

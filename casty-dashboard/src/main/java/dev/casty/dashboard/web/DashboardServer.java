@@ -98,7 +98,7 @@ public final class DashboardServer implements AutoCloseable {
         while (starter.isAlive()) {
             try {
                 starter.join();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             }
         }
@@ -118,7 +118,7 @@ public final class DashboardServer implements AutoCloseable {
             var body = exchange.getRequestBody().readNBytes(HttpCall.MAX_BODY_BYTES + 1);
             var call = new HttpCall(method, exchange.getRequestURI(), exchange.getRequestHeaders()::getFirst, "", body);
             var refusal = accessControl.check(call);
-            refusal.ifPresent(any -> router.refused(call));
+            refusal.ifPresent(_ -> router.refused(call));
             var response = refusal.orElseGet(() -> router.respond(call));
             var headers = exchange.getResponseHeaders();
             response.headers().forEach(headers::set);

@@ -16,9 +16,9 @@ public final class Futures {
     public static boolean completesWithin(CompletableFuture<?> future, Duration timeout) {
         try {
             future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             // isDone tells them apart
         }
         return future.isDone();

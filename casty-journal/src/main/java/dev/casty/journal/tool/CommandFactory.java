@@ -138,7 +138,7 @@ record CommandFactory(List<StateForm> forms, Progress progress) {
     private static Path file(String name) {
         try {
             return Path.of(name);
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             throw new UsageException(Text.printable(name) + " is not a valid file name" + Text.localeHint(name));
         }
     }
@@ -157,7 +157,7 @@ record CommandFactory(List<StateForm> forms, Progress progress) {
             return StateTables.isUrl(name)
                     ? new DatabaseLocation(name, StateTables.at(name, System.getenv()), forms, progress)
                     : new DirectoryLocation(Path.of(name), forms, progress);
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             throw new UsageException(Text.printable(name) + " is not a valid directory name" + Text.localeHint(name));
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));

@@ -48,7 +48,7 @@ public final class Main {
                 .map(ServiceLoader.Provider::get)
                 .toList();
         var tool = new Main(out, err, forms);
-        var unused = Executors.newSingleThreadScheduledExecutor(
+        var _ = Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().factory())
                 .scheduleWithFixedDelay(tool.progress::report, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
         int status = tool.run(List.of(args));

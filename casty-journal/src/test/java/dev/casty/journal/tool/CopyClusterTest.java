@@ -46,7 +46,7 @@ class CopyClusterTest {
     private List<String> runNodes() throws InterruptedException {
         Warehouse.isClosed = true;
         var founders = IntStream.range(0, 3)
-                .mapToObj(i -> "127.0.0.1:" + FreePorts.reserve())
+                .mapToObj(_ -> "127.0.0.1:" + FreePorts.reserve())
                 .toList();
         var systems = new ArrayList<ClusterSystem>();
         for (int i = 0; i < 3; i++) {

@@ -187,7 +187,7 @@ class CopyTest {
 
         try (var filling = StateTables.at(url, Map.of()).fill()) {
             filling.put("/parcel", -1, List.of(new Entry(Kind.CHANGE, new byte[] {(byte) 0x80})));
-            assertThat(filling.written().find(any -> true)).isEqualTo("/parcel");
+            assertThat(filling.written().find(_ -> true)).isEqualTo("/parcel");
         }
         done("copy", old, url);
         assertThat(done("show", url, "/parcel")).contains("{\"cup\": 1, \"pot\": 1}");

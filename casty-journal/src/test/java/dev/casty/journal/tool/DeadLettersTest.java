@@ -114,7 +114,7 @@ class DeadLettersTest {
         isBroken = true;
         try (var system = system()) {
             var refused = new CountDownLatch(1);
-            system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
+            system.events().subscribe(SystemEvent.DeadLetter.class, _ -> refused.countDown());
             author(system).send(new Author.Write("poem"));
             author(system).send(new Author.Write("x"));
             assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
@@ -164,7 +164,7 @@ class DeadLettersTest {
         run("drop", "/author", letter, "--yes");
         try (var system = system()) {
             var refused = new CountDownLatch(1);
-            system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
+            system.events().subscribe(SystemEvent.DeadLetter.class, _ -> refused.countDown());
             author(system).send(new Author.Write("song"));
             assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(run("export", "/author", backup).err()).isEmpty();
@@ -187,7 +187,7 @@ class DeadLettersTest {
         run("resend", "/author", letter);
         try (var system = system()) {
             var refused = new CountDownLatch(1);
-            system.events().subscribe(SystemEvent.DeadLetter.class, each -> refused.countDown());
+            system.events().subscribe(SystemEvent.DeadLetter.class, _ -> refused.countDown());
             assertThat(refused.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(run("dead-letters").out()).contains(letter);

@@ -67,7 +67,7 @@ class HostileBytesTest {
             state.print(new PrintStream(out, true, StandardCharsets.UTF_8), limits);
             return out.toString(StandardCharsets.UTF_8)
                     + MessagePackFormatter.format(entry, limits).text(0);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null;
         }
     }
@@ -192,7 +192,7 @@ class HostileBytesTest {
         try {
             Shop.journal(copy).open().close();
             return true;
-        } catch (JournalException e) {
+        } catch (JournalException _) {
             return false;
         }
     }

@@ -24,7 +24,7 @@ class ProgressTest {
         Shop.fill(directory);
 
         try (var view = location.inspect()) {
-            new StoredActors(view, location).forEach(any -> progress.report());
+            new StoredActors(view, location).forEach(_ -> progress.report());
         }
         progress.report();
 

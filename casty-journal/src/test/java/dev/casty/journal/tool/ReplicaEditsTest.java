@@ -44,7 +44,7 @@ class ReplicaEditsTest {
     private static final List<Consistency> LEVELS = List.of(Consistency.ONE, Consistency.QUORUM);
     private static final int NODES = 3;
     private static final String[] FOUNDERS = IntStream.range(0, NODES)
-            .mapToObj(any -> "127.0.0.1:" + FreePorts.reserve())
+            .mapToObj(_ -> "127.0.0.1:" + FreePorts.reserve())
             .toArray(String[]::new);
     private static final Pattern ID = Pattern.compile(" ([0-9a-f]+-\\d+): ");
 

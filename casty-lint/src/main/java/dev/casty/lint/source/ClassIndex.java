@@ -60,7 +60,7 @@ public final class ClassIndex {
 
     private void add(TreePath path) {
         switch (path.getLeaf()) {
-            case MethodTree method -> element(path).ifPresent(each -> methods.put(each, path));
+            case MethodTree _ -> element(path).ifPresent(each -> methods.put(each, path));
             case VariableTree variable
             when variable.getInitializer() != null -> put(values, path, Syntax.child(path, variable.getInitializer()));
             case AssignmentTree assignment ->
@@ -68,9 +68,9 @@ public final class ClassIndex {
                         values,
                         Syntax.child(path, assignment.getVariable()),
                         Syntax.child(path, assignment.getExpression()));
-            case IdentifierTree name -> put(uses, path, path);
-            case MemberSelectTree select -> put(uses, path, path);
-            case MemberReferenceTree reference -> put(uses, path, path);
+            case IdentifierTree _ -> put(uses, path, path);
+            case MemberSelectTree _ -> put(uses, path, path);
+            case MemberReferenceTree _ -> put(uses, path, path);
             default -> {}
         }
     }
@@ -78,7 +78,7 @@ public final class ClassIndex {
     private void put(Map<Element, List<TreePath>> map, TreePath key, TreePath value) {
         element(key)
                 .ifPresent(each ->
-                        map.computeIfAbsent(each, any -> new ArrayList<>()).add(value));
+                        map.computeIfAbsent(each, _ -> new ArrayList<>()).add(value));
     }
 
     public Trees trees() {

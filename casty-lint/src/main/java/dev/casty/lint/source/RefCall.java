@@ -30,7 +30,7 @@ public record RefCall(TreePath tree, Form form, TreePath ref, Optional<Operation
     /** Returns what a tree sends, if anything. */
     public static Optional<RefCall> of(ClassIndex index, TreePath tree) {
         return Syntax.receiver(tree)
-                .filter(any -> !isSelector(index, tree))
+                .filter(_ -> !isSelector(index, tree))
                 .flatMap(receiver -> ofOperation(index, tree, receiver).or(() -> ofMessage(index, tree, receiver)));
     }
 
@@ -64,7 +64,7 @@ public record RefCall(TreePath tree, Form form, TreePath ref, Optional<Operation
     /** {@code once} and {@code within} count only for an actor with operations. */
     private static Optional<RefCall> ofMessage(ClassIndex index, TreePath tree, TreePath receiver) {
         return Optional.ofNullable(MESSAGE_METHODS.get(Syntax.methodName(tree)))
-                .filter(any -> index.hasType(receiver, Names.REF)
+                .filter(_ -> index.hasType(receiver, Names.REF)
                         || index.element(tree)
                                 .flatMap(RefClass::withOperationsAround)
                                 .isPresent())

@@ -110,7 +110,7 @@ public final class Syntax {
 
     /** Returns a tree and all trees in it, in source order. */
     public static List<TreePath> descendants(TreePath root) {
-        return descendants(root, any -> true);
+        return descendants(root, _ -> true);
     }
 
     /** Returns a tree and the trees in it, omitting each subtree that {@code isIncluded} rejects. */

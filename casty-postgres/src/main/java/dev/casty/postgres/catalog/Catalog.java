@@ -125,8 +125,8 @@ public final class Catalog implements AutoCloseable {
         items.addAll(ShippedItems.indexes(
                 scripts.read(Scripts.ACTORS) + scripts.upgrade() + scripts.read(Scripts.STATES),
                 tables,
-                any -> Need.WANTED));
-        items.addAll(ShippedItems.indexes(scripts.read(Scripts.OUTBOX), tables, any -> Need.OPTIONAL));
+                _ -> Need.WANTED));
+        items.addAll(ShippedItems.indexes(scripts.read(Scripts.OUTBOX), tables, _ -> Need.OPTIONAL));
         return items;
     }
 

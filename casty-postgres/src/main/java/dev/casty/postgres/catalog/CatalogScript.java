@@ -79,7 +79,7 @@ public final class CatalogScript {
 
     /** Returns the script for the outbox table. */
     public static String outbox(Tables tables) {
-        return of(ShippedItems.of(Scripts.OUTBOX, tables, any -> Need.OPTIONAL), tables);
+        return of(ShippedItems.of(Scripts.OUTBOX, tables, _ -> Need.OPTIONAL), tables);
     }
 
     /** Returns the items in the order in which they must be created. */

@@ -46,7 +46,7 @@ public final class DataSources {
         var source = new UrlDataSource(foreignParameters(url));
         try {
             source.setURL(url);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw unparsable(); // without the cause, whose message contains the URL
         }
         if (parameters(url).noneMatch(each -> nameOf(each).equals("password"))) {

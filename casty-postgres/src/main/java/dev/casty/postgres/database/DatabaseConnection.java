@@ -433,7 +433,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
         isInTransaction = false;
         try {
             execute("ROLLBACK");
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             discard();
         }
     }
@@ -465,7 +465,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
             forceBinary(forcesBinary);
             connection.close();
             sender.close();
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             abandon();
         } finally {
             permit.release();
@@ -491,7 +491,7 @@ public final class DatabaseConnection implements ConnectionHolder, Queries {
     private void abort() {
         try (connection) {
             connection.abort(Runnable::run);
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             // The connection is already closed, or a pool reports that it is broken and evicts it.
         }
     }

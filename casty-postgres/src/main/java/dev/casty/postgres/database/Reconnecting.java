@@ -126,7 +126,7 @@ public final class Reconnecting<T extends ConnectionHolder> implements AutoClose
     public void close() {
         var last = current;
         if (last != null) {
-            var unused = last.thenAccept(ConnectionHolder::close);
+            var _ = last.thenAccept(ConnectionHolder::close);
         }
     }
 }

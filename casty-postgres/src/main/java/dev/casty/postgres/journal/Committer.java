@@ -169,7 +169,7 @@ final class Committer implements AutoCloseable {
             wasFull = false;
         } catch (SQLException e) {
             health.reportProblem(SqlErrorKind.of(e) == SqlErrorKind.FULL ? describeFullDisk(e) : describeOutage(e));
-        } catch (LeaseLostException e) {
+        } catch (LeaseLostException _) {
             // This is the terminal failure now.
         } catch (RuntimeException | Error e) {
 
@@ -331,8 +331,8 @@ final class Committer implements AutoCloseable {
             lastStateWarning = now;
             LOG.warn(
                     "The database refused the @Queryable state of {}, so its state column is null or its row is"
-                        + " missing: {}. The actor is not affected. Further refusals will not be logged for a minute."
-                        + " Fix the cause, then call refreshStates()",
+                            + " missing: {}. The actor is not affected. Further refusals will not be logged for a minute."
+                            + " Fix the cause, then call refreshStates()",
                     key,
                     SqlErrorKind.describe(error));
         }

@@ -106,7 +106,7 @@ final class GroupCommitWriter implements AutoCloseable {
     void read(Query<?> query) {
         boolean mustWait = switch (query) {
             case StateQuery state -> pending.mayContain(state.key());
-            case RequestQuery request -> false;
+            case RequestQuery _ -> false;
             default -> !pending.isEmpty();
         };
         if (mustWait || !committer.isAvailable()) {

@@ -97,7 +97,7 @@ public final class StateTables {
             if (!uri.isOpaque()) {
                 return uri;
             }
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             // Its message contains the URL, which may include a password.
         }
         throw new IllegalArgumentException("the database URL must have the form postgresql://user@host:5432/database");

@@ -183,7 +183,7 @@ public final class TableImport implements AutoCloseable {
                 connection.rollback();
                 session.releaseLease();
                 connection.close();
-            } catch (SQLException e) {
+            } catch (SQLException _) {
                 connection.abandon();
             }
         }

@@ -107,7 +107,7 @@ final class SpotCheck {
         return (type, journalKey, entries) -> {
             try {
                 return source.rowOf(type, journalKey, entries);
-            } catch (RowFailure e) {
+            } catch (RowFailure _) {
                 return null;
             }
         };

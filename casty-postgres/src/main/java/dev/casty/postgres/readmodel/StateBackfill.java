@@ -84,7 +84,7 @@ public final class StateBackfill implements Backfill.Target<StateBackfill.Row> {
             var state = states.of(actor.key(), stored);
             nullStates.check(actor.key(), state);
             return new Row(actor.key(), stored.sequence(), state);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null; // the class belongs to another program, or the state to a later release
         }
     }

@@ -81,7 +81,7 @@ final class Upkeep implements AutoCloseable {
         for (var each : tables) {
             try {
                 each.check()
-                        .forEach(need -> due.computeIfAbsent(need, any -> new ArrayList<>())
+                        .forEach(need -> due.computeIfAbsent(need, _ -> new ArrayList<>())
                                 .add(each));
             } catch (RuntimeException e) { // the writer reports an outage
                 LOG.debug("The registry of views could not be checked", e);

@@ -97,7 +97,7 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     /** An actor's new field keeps the value that the constructor assigns. */
     private List<Fact> withoutDefault() {
         return evolution.added(written, read, verb).stream()
-                .filter(any -> verb == Verb.HAS)
+                .filter(_ -> verb == Verb.HAS)
                 .filter(each -> ContainerKind.of(SchemaType.parse(each.type())) != ContainerKind.OPTIONAL)
                 .filter(each -> !isAcknowledged(DEFAULTED, each.name()))
                 .filter(each -> !wasCheckedInSource(each))

@@ -87,7 +87,7 @@ public record UnmigratedMessageRule(ActorModel actor, Schema before, Schema now)
     private Optional<Violation> check(Migration migration) {
         var inputs = ActorFacts.ofInputs(actor, migration);
         var converted = inputs.of(subject()).stream()
-                .flatMap(each -> values(inputs, "", SchemaType.parse(each.type()), any -> true, new HashSet<>()))
+                .flatMap(each -> values(inputs, "", SchemaType.parse(each.type()), _ -> true, new HashSet<>()))
                 .map(Value::kind)
                 .collect(Collectors.toSet());
         var affected = new TreeMap<String, String>();
@@ -138,7 +138,7 @@ public record UnmigratedMessageRule(ActorModel actor, Schema before, Schema now)
                 .filter(each -> !isOfCasty(each))
                 .flatMap(each -> values(now, "", each, this::isOldComponent, new HashSet<>()))
                 .filter(each -> each.kind().equals(NUMBER))
-                .map(each -> new Value("the reply to " + label(type), NUMBER));
+                .map(_ -> new Value("the reply to " + label(type), NUMBER));
         return Stream.concat(values(now, label(type), type, this::isOldComponent, new HashSet<>()), reply);
     }
 

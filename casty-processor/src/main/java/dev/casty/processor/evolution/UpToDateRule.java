@@ -70,7 +70,7 @@ record UpToDateRule(Evolution evolution) {
         for (var each : missing) {
             if (each.verb() == changes.verb() && !each.isNothing()) {
                 withoutDefault(each, evolution.operation(subject).isPresent() ? label : "the constructor of " + label)
-                        .filter(any -> changes.kotlinProperty(each).isEmpty())
+                        .filter(_ -> changes.kotlinProperty(each).isEmpty())
                         .ifPresent(help::add);
             }
         }

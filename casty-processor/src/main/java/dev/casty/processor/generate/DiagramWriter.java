@@ -160,7 +160,7 @@ public final class DiagramWriter {
         switch (actor.types().shape(type)) {
             case TypeShape.Product(var components) ->
                 components.forEach(each -> refsIn(each.type(), actor, seen, found));
-            case TypeShape.Sum(var alternatives, var isAbstract) ->
+            case TypeShape.Sum(var alternatives, var _) ->
                 alternatives.forEach(each -> refsIn(each.type(), actor, seen, found));
             default -> {}
         }

@@ -196,7 +196,7 @@ record ErrorRecovery(ActorModel actor, boolean isValid) {
 
     private static boolean isReadable(SupervisionModel supervision) {
         return switch (supervision) {
-            case Unspecified unsaid -> true;
+            case Unspecified _ -> true;
             case Supervised supervised ->
                 Stream.of(supervised.within(), supervised.initial(), supervised.max())
                         .allMatch(each -> each.value() instanceof Parsed);

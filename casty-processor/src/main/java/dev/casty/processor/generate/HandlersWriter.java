@@ -167,11 +167,10 @@ record HandlersWriter(ActorModel actor, BehaviorNames names) {
     private CodeBlock body(Handler handler, ReplyMatch fit) {
         var call = CodeBlock.of("receiver.$L($L)", handler.method().name(), new CallArguments(actor).of(handler));
         return switch (handler.reply()) {
-            case Reply.Acknowledgement reply ->
-                ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
-            case Reply.ViaReplyTo reply -> ending(call, "LATER");
-            case Reply.Value reply -> CodeBlock.of("return $L;\n", call);
-            case Reply.Stage reply -> CodeBlock.of("return whenDone(context, $L);\n", call);
+            case Reply.Acknowledgement _ -> ending(call, fit == ReplyMatch.VOID_FALLBACK ? "SILENT" : "ACKNOWLEDGED");
+            case Reply.ViaReplyTo _ -> ending(call, "LATER");
+            case Reply.Value _ -> CodeBlock.of("return $L;\n", call);
+            case Reply.Stage _ -> CodeBlock.of("return whenDone(context, $L);\n", call);
         };
     }
 

@@ -191,7 +191,7 @@ final class KeyWriter {
         return switch (part.shape()) {
             case KeyShape.Text() -> CodeBlock.of(".text($S, $L)", part.path(), part.read());
             case KeyShape.Uuid() -> CodeBlock.of(".uuid($S, $L)", part.path(), part.read());
-            case KeyShape.Whole whole -> CodeBlock.of(".number($L)", part.read());
+            case KeyShape.Whole _ -> CodeBlock.of(".number($L)", part.read());
             case KeyShape.Choice choice -> {
                 var code = CodeBlock.builder().add(".text($S, switch ($L) {\n$>", part.path(), part.read());
                 choice.constants().forEach(each -> code.add("case $L -> $S;\n", each.name(), each.stableName()));

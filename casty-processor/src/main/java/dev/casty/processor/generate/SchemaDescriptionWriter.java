@@ -146,7 +146,7 @@ final class SchemaDescriptionWriter {
                 line(1, "enum " + name);
                 constants.forEach(each -> line(2, called(each.name(), each.stableName())));
             }
-            case Sum(var alternatives, var isAbstract) -> {
+            case Sum(var alternatives, var _) -> {
                 line(1, "sealed " + name);
                 alternatives.forEach(each -> line(2, each.stableName() + ": " + each.type()));
             }

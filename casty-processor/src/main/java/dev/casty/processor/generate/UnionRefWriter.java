@@ -65,10 +65,10 @@ record UnionRefWriter(UnionModel union, List<Field> fields) {
         List.of("message", "timeout", "members").forEach(names::newName);
         var fields = new ArrayList<Field>();
         for (var member : union.members()) {
-            if (member instanceof ActorMember(var actor, var origin)) {
+            if (member instanceof ActorMember(var actor, var _)) {
                 fields.add(
                         field(actor.declaration(), actor.ref(), false, List.of(ErrorRecovery.of(actor, false)), names));
-            } else if (member instanceof NestedUnion(var nested, var origin)) {
+            } else if (member instanceof NestedUnion(var nested, var _)) {
                 var actors = nested.actors()
                         .map(each -> ErrorRecovery.of(each, false))
                         .toList();

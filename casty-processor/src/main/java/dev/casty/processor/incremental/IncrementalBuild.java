@@ -24,7 +24,7 @@ public final class IncrementalBuild {
     /** Present only in Eclipse's builder. */
     private final @Nullable EclipseRevisions revisions;
 
-    private Predicate<Element> isSource = any -> true;
+    private Predicate<Element> isSource = _ -> true;
 
     public IncrementalBuild(ProcessingEnvironment environment) {
         tool = BuildTool.of(environment);
@@ -32,7 +32,7 @@ public final class IncrementalBuild {
             // A class file is no origin in Eclipse. Without any, a generated file keeps the one that it has.
             case ECLIPSE ->
                 new HandwrittenOrigins(new RewritingFiler(environment.getFiler()), each -> isSource.test(each));
-            case GRADLE -> new HandwrittenOrigins(environment.getFiler(), any -> true);
+            case GRADLE -> new HandwrittenOrigins(environment.getFiler(), _ -> true);
             case ECJ, OTHER -> environment.getFiler();
         };
         revisions = tool == BuildTool.ECLIPSE ? new EclipseRevisions(filer, new BuildFolders(filer)) : null;

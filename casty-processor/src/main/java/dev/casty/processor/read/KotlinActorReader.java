@@ -87,7 +87,7 @@ final class KotlinActorReader {
     }
 
     private void readClass(TypeElement type, boolean isActor) {
-        KotlinClass.of(type).filter(each -> isActor).ifPresent(this::readConstructors);
+        KotlinClass.of(type).filter(_ -> isActor).ifPresent(this::readConstructors);
         boolean hasState = durability instanceof Durable durable && !(isActor && durable.isCustom());
         for (var each : TypeHierarchy.of(type).classes()) {
             readFailure(each);

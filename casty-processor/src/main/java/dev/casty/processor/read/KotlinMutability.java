@@ -57,7 +57,7 @@ final class KotlinMutability {
     private Optional<String> ofType(ClassMetadata.Type type) {
         return ofClass(type.className())
                 .or(() -> type.arguments().stream()
-                        .filter(any -> holdsArguments(type.className()))
+                        .filter(_ -> holdsArguments(type.className()))
                         .flatMap(each -> ofType(each).stream())
                         .findFirst());
     }
@@ -66,7 +66,7 @@ final class KotlinMutability {
     private boolean holdsArguments(String name) {
         return READ_ONLY_CONTAINER.matcher(name).matches()
                 || find(name)
-                        .filter(each -> !LIBRARY.matcher(name).matches())
+                        .filter(_ -> !LIBRARY.matcher(name).matches())
                         .filter(each -> each.getKind() == ElementKind.RECORD
                                 || KotlinClass.of(each).stream()
                                         .anyMatch(kotlin -> kotlin.is(Kind.DATA_CLASS)

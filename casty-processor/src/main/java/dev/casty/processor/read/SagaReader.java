@@ -110,7 +110,7 @@ public final class SagaReader {
                 methods(SagaReader::isUnannotated),
                 statusMethods(),
                 memberNames(each -> each.getKind().isField()),
-                memberNames(each -> true),
+                memberNames(_ -> true),
                 new ReservedMethods(compilation, types, saga).read(),
                 qualifiers(),
                 types.isResolved(),

@@ -56,8 +56,8 @@ public record SchemaDeclarations(Compilation compilation) {
         int dot = type.lastIndexOf('.');
         int dollar = type.indexOf('$', dot + 1);
         return Optional.of(type)
-                .filter(any -> dollar > dot + 1)
-                .map(any -> ClassName.get(type.substring(0, Math.max(0, dot)), type.substring(dot + 1, dollar)))
+                .filter(_ -> dollar > dot + 1)
+                .map(_ -> ClassName.get(type.substring(0, Math.max(0, dot)), type.substring(dot + 1, dollar)))
                 .flatMap(compilation.names()::operationsOf)
                 .flatMap(each -> compilation.find(each.owner().canonicalName()));
     }

@@ -275,13 +275,13 @@ public final class ActorFacts {
         var type = TypeNames.upperBound(declared);
         return switch (serializability.types().shape(type)) {
             case Array(var component) -> text(component) + SchemaType.ARRAY;
-            case Reference reference -> "ref";
+            case Reference _ -> "ref";
             case AnyReference(var isUnion) -> isUnion ? "UnionRef" : "ActorRef";
             case TypedRecipient(var isAsker, var messages) ->
                 isAsker ? "ReplyTo<" + text(messages.get(0).type()) + ">" : "Recipient";
             case Custom custom -> TypeNames.of(TypeNames.erased(type)) + "@" + Fact.escaped(custom.stableName());
             case Plain plain -> plain.name().simpleName() + arguments(plain.arguments());
-            case Enumeration(var constants) -> userType(type, Verb.IS, constants, Constant::stableName, each -> "");
+            case Enumeration(var constants) -> userType(type, Verb.IS, constants, Constant::stableName, _ -> "");
             case Product(var components) ->
                 userType(type, Verb.HAS, components, Component::stableName, each -> text(each.type()));
             case Sum sum ->
@@ -330,9 +330,9 @@ public final class ActorFacts {
 
     private static String text(KeyShape shape) {
         return switch (shape) {
-            case KeyShape.Whole whole -> "integer";
-            case KeyShape.Uuid uuid -> "UUID";
-            case KeyShape.Choice choice -> "enum";
+            case KeyShape.Whole _ -> "integer";
+            case KeyShape.Uuid _ -> "UUID";
+            case KeyShape.Choice _ -> "enum";
             default -> "String";
         };
     }

@@ -45,7 +45,7 @@ public final class LimitValidator {
         } else if (limit.periodMillis() <= 0) {
             return invalid(limit, "per is \"" + limit.per().text() + "\"", "use a positive duration, such as \"10s\"");
         }
-        return byName.computeIfAbsent(limit.name(), any -> limit).agreesWith(limit)
+        return byName.computeIfAbsent(limit.name(), _ -> limit).agreesWith(limit)
                 ? List.of()
                 : invalid(
                         limit,

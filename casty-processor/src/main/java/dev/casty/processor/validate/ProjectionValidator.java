@@ -84,7 +84,7 @@ public final class ProjectionValidator {
         BiConsumer<String, String> report = (reason, help) -> violations.add(
                 Violation.about(Code.INVALID_PROJECTION, declaration, "cannot be a projection: " + reason)
                         .help(help));
-        var namesake = names.computeIfAbsent(projection.name(), any -> declaration.name());
+        var namesake = names.computeIfAbsent(projection.name(), _ -> declaration.name());
         if (declaration.effectiveVisibility() == Visibility.PRIVATE
                 || !declaration.typeParameters().isEmpty()) {
             report.accept("it is private or generic", "declare it without private and without type parameters");

@@ -188,19 +188,19 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
             durable.input().settleQueuedCommits();
         }
         switch (message) {
-            case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
+            case SystemMessage.Settled _ -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();
-            case SystemMessage.Stop stop -> Lifecycle.stop(this);
-            case SystemMessage.Shutdown shutdown -> Lifecycle.shutDown(this);
+            case SystemMessage.Stop _ -> Lifecycle.stop(this);
+            case SystemMessage.Shutdown _ -> Lifecycle.shutDown(this);
 
-            case SystemMessage.Remind due -> {
+            case SystemMessage.Remind _ -> {
                 if (durable != null) {
                     durable.input().wake();
                 }
             }
             case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
 
-            case SystemMessage.Passivate idle -> Passivation.passivateIfIdle(this);
+            case SystemMessage.Passivate _ -> Passivation.passivateIfIdle(this);
             case SystemMessage.Watch(var watcher) -> DeathWatch.addWatcher(this, watcher);
             case SystemMessage.Unwatch(var watcher) -> DeathWatch.removeWatcher(this, watcher);
             case SystemMessage.WatchedStopped(var watched) -> DeathWatch.watchedStopped(this, watched);
@@ -561,7 +561,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedCell
 
     @Override
     void onOwnEffect(DeferredEffect effect) {
-        if (effect instanceof HeldReply(var ask, var outcome, var refusal) && refusal != null && ask == currentAsk()) {
+        if (effect instanceof HeldReply(var ask, var _, var refusal) && refusal != null && ask == currentAsk()) {
             Replier.refusedThroughHandle(this, refusal);
         }
     }

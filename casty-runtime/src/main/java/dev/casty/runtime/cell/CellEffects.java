@@ -108,7 +108,7 @@ final class CellEffects implements EffectHost {
         var cell = durable.cell();
         var parts = durable.partsIfAny();
         if (parts == null || !parts.hasStashedMessages() || !canBeginIncarnation(cell)) {
-            return any -> false;
+            return _ -> false;
         }
         var stashed = Unstashing.effectsLeftIn(cell.ensureStash(), durable.turn());
         return item -> !stashed.contains(item);

@@ -117,7 +117,7 @@ public final class CellRepairs {
             var erasure = erases ? effects.eraseAtEnd() : null;
             var committed = commit(effects);
             var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
-            var unused = committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
+            var _ = committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
     }
 
@@ -131,7 +131,7 @@ public final class CellRepairs {
             }
             var effects = DurableActor.of(cell).effects();
             var outcome = effects.eraseRelayed(receiver) ? Erasure.PENDING_IN_OUTBOX : "";
-            var unused = commit(effects).thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
+            var _ = commit(effects).thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
     }
 

@@ -85,8 +85,8 @@ final class Dormancy {
                 reactivationOf(cell).cancelPostponedStart();
                 HandlerInvoker.answer(cell, ask);
             }
-            case EventInput event -> {} // its subscription has ended with the previous instance
-            case Object any when reactivationOf(cell).isPostponed() -> reviveFor(cell, element);
+            case EventInput _ -> {} // its subscription has ended with the previous instance
+            case Object _ when reactivationOf(cell).isPostponed() -> reviveFor(cell, element);
             case DeliveredMessage delivered -> {
                 if (durable == null || durable.input().needsInstance(delivered)) {
                     reviveFor(cell, delivered);

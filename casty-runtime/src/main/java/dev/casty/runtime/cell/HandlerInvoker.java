@@ -409,7 +409,7 @@ final class HandlerInvoker {
             case StateMergeRequest versions -> versions.done(stoppedException(cell, failure, versions.message()));
             case Barrier barrier -> barrier.reach();
             case ObservedMessage observed -> cell.deadLetter(observed.message(), STOPPED);
-            case Envelope timer -> {}
+            case Envelope _ -> {}
             default -> cell.deadLetter(element, STOPPED);
         }
     }

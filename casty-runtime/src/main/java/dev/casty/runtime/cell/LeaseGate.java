@@ -172,7 +172,7 @@ final class LeaseGate {
             return;
         }
         isWatching = true;
-        var unused = durable.persistence()
+        var _ = durable.persistence()
                 .recovery()
                 .checkAsStored()
                 .whenComplete((isAsStored, failure) -> betweenMessages(() -> {

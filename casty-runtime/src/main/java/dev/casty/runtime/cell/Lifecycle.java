@@ -59,7 +59,7 @@ final class Lifecycle {
             // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
             cell.instance(instance);
             if (!cell.type().limits().isEmpty()) {
-                var unused = cell.cold(); // only a cell with cold fields checks whether a message bypasses a limit
+                var _ = cell.cold(); // only a cell with cold fields checks whether a message bypasses a limit
             }
             run(cell, () -> {
                 if (restart == null) {

@@ -84,7 +84,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     ScheduledCell(Environment environment, @Nullable Cell parent, @Nullable String name, ActorSpec<?> spec) {
         super(environment, parent, name, spec);
         STATE.set(this, CellState.STARTING); // no fence, since the cell is not published yet
-        if (plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)) {
+        if (plan().mailbox() instanceof Mailbox.Bounded(int capacity, var _)) {
             cold().bounded = new BoundedQueue(capacity);
         }
     }
@@ -169,7 +169,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
             if (push(element)) {
                 submit();
             }
-        } else if (plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)
+        } else if (plan().mailbox() instanceof Mailbox.Bounded(int _, var whenFull)
                 && new Admission(this, boundedQueue(), whenFull).offer(element)) {
             wakeForBoundedMessage();
         }
@@ -189,7 +189,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     /** See {@link HostedActor#deliverOrWait}. */
     public final boolean deliverOrWait(Object element, Runnable onSpace) {
         if (!(isBounded()
-                && plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)
+                && plan().mailbox() instanceof Mailbox.Bounded(int _, var whenFull)
                 && whenFull == WhenFull.BLOCK)) {
             deliver(element);
         } else if (boundedQueue().offerOrObserve(element, onSpace)) {

@@ -272,7 +272,7 @@ final class Supervisor {
                     each.tellSystem(each == child ? verdict : new SystemMessage.RestartWithSibling(cause, delayNanos));
                 }
             }
-            case SupervisionDecision.Stop stop -> child.tellSystem(verdict);
+            case SupervisionDecision.Stop _ -> child.tellSystem(verdict);
             case SupervisionDecision.Escalate() -> fail(parent, cause);
         }
     }

@@ -70,6 +70,6 @@ public final class ClassFiles {
     /** The method must have code. */
     public MethodBody bodyOf(Method method) {
         return bodies.computeIfAbsent(
-                method.ref(), any -> method.owner().bodyOf(method.member()).orElseThrow());
+                method.ref(), _ -> method.owner().bodyOf(method.member()).orElseThrow());
     }
 }

@@ -16,7 +16,7 @@ final class ApplicationClassLoader {
     private static boolean canSeeCasty(ClassLoader loader) {
         try {
             return loader.loadClass(ApplicationClassLoader.class.getName()) == ApplicationClassLoader.class;
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }
     }

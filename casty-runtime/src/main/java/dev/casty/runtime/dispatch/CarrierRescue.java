@@ -31,7 +31,7 @@ final class CarrierRescue {
 
     CarrierRescue(Collection<Worker> workers) {
         this.workers = workers;
-        var unused = Scheduler.class;
+        var _ = Scheduler.class;
     }
 
     /** Adds a carrier if a handler is waiting, and no virtual thread has got one since the last check. */

@@ -9,7 +9,7 @@ public final class Completions {
 
     /** Completes {@code target} with the outcome of {@code source}. */
     public static <T> void forward(CompletableFuture<T> source, CompletableFuture<T> target) {
-        var unused = source.whenComplete((value, failure) -> {
+        var _ = source.whenComplete((value, failure) -> {
             if (failure == null) {
                 target.complete(value);
             } else {

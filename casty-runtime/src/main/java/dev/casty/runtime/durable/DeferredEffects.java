@@ -51,7 +51,7 @@ public final class DeferredEffects {
 
     /** Whether the running handler has produced an effect that has not been released. */
     public boolean hasHeld() {
-        return queue.hasCurrent(any -> true);
+        return queue.hasCurrent(_ -> true);
     }
 
     /** Whether one of those is a send or an ask to a durable actor. */
@@ -147,7 +147,7 @@ public final class DeferredEffects {
 
     /** Discards the effects produced since the handler or hook started. */
     void discard(Throwable cause) {
-        queue.discard(EffectQueue.HANDLER_FAILED, cause, any -> false);
+        queue.discard(EffectQueue.HANDLER_FAILED, cause, _ -> false);
         if (isHolding()) {
             crossThread.fail(cause);
         }

@@ -347,7 +347,7 @@ final class JournalAppender {
     /** Blocks until a read completes. It parks through the dispatcher, so that a simulation can run other tasks. */
     void await(CompletableFuture<Stored> read) {
         var thread = Thread.currentThread();
-        var unused = read.whenComplete((stored, failure) -> dispatcher.unpark(thread));
+        var _ = read.whenComplete((stored, failure) -> dispatcher.unpark(thread));
         parkUntil(read::isDone);
     }
 

@@ -122,7 +122,7 @@ public final class RequestLookups {
         }
         if (!lookup.isAwaited) {
             lookup.isAwaited = true;
-            var unused = lookup.row.whenComplete((row, failure) -> whenDone.run());
+            var _ = lookup.row.whenComplete((row, failure) -> whenDone.run());
         }
         return true;
     }

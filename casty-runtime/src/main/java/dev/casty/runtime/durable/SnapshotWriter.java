@@ -222,7 +222,7 @@ final class SnapshotWriter {
         try {
             var encoded = snapshot.get();
             return encoded.length <= appender.maxEntryBytes() ? encoded : null;
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | Error _) {
             return null;
         }
     }

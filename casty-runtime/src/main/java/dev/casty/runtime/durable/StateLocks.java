@@ -32,7 +32,7 @@ public final class StateLocks {
         if (lock == null) {
             task.run();
         } else {
-            var unused = lock.thenRun(task);
+            var _ = lock.thenRun(task);
         }
     }
 }

@@ -20,7 +20,7 @@ final class StateRead {
 
     /** Runs a callback when the read succeeds or fails, on any thread and possibly immediately. */
     void whenDone(Runnable callback) {
-        var unused = stored.whenComplete((any, failure) -> callback.run());
+        var _ = stored.whenComplete((_, failure) -> callback.run());
     }
 
     Stored await() {

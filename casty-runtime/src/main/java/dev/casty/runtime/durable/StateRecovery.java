@@ -203,7 +203,7 @@ public final class StateRecovery {
                 return false;
             }
             current.keepPartsOf(state.decode(stored.entries()));
-        } catch (RuntimeException e) { // from a codec; the restart reports it if it matters
+        } catch (RuntimeException _) { // from a codec; the restart reports it if it matters
             return false;
         }
         snapshots.reset();

@@ -146,12 +146,12 @@ public final class Turn {
 
     private void end(Input input, Ending ending, boolean protectsWork) {
         switch (ending) {
-            case Ending.Returned returned -> complete(input, ending);
+            case Ending.Returned _ -> complete(input, ending);
             case Ending.Refused(var cause) -> {
                 rollBack(Cause.REFUSAL, DeclaredRefusal.unwrap(cause));
                 complete(input, ending);
             }
-            case Ending.Unhandled unhandled -> {
+            case Ending.Unhandled _ -> {
                 persistence.state().rollBack(); // admitting the message may have changed a part
                 complete(input, ending);
             }
@@ -482,7 +482,7 @@ public final class Turn {
         try {
             restore(Cause.ABORT, reason);
             return staleCause == null;
-        } catch (RuntimeException e) { // the fields can't be restored, so a new instance gets them from the journal
+        } catch (RuntimeException _) { // the fields can't be restored, so a new instance gets them from the journal
             return false;
         }
     }

@@ -130,12 +130,12 @@ record ActorAccess(
                     return change(repair, entries, outcome);
                 })
                 .whenCompleteAsync(
-                        (any, failure) -> {
+                        (_, failure) -> {
                             changes().add(path);
                             locks.unlock(path);
                         },
                         environment.callbacks())
-                .thenCompose(any -> outcome);
+                .thenCompose(_ -> outcome);
     }
 
     /** An ancestor that is starting may hide a predecessor whose children are still running. */

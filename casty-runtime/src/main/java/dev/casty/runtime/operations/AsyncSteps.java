@@ -39,7 +39,7 @@ final class AsyncSteps {
 
     /** Starts a task on the callback executor. */
     <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> task) {
-        return detach(CompletableFuture.completedFuture(true), any -> task.get());
+        return detach(CompletableFuture.completedFuture(true), _ -> task.get());
     }
 
     /** Continues on the callback executor, and not on the thread of a journal or an actor. */
@@ -61,7 +61,7 @@ final class AsyncSteps {
                     millis,
                     () -> source.completeExceptionally(
                             new IllegalStateException(party + " did not respond within " + millis + " ms")));
-            var unused = source.whenComplete((value, failure) -> timer.cancel());
+            var _ = source.whenComplete((value, failure) -> timer.cancel());
         }
         return detach(source, CompletableFuture::completedFuture);
     }
@@ -77,7 +77,7 @@ final class AsyncSteps {
         if (done.isDone()) {
             return;
         }
-        var unused = start(step).whenComplete((continues, failure) -> {
+        var _ = start(step).whenComplete((continues, failure) -> {
             if (failure != null) {
                 done.completeExceptionally(failure);
             } else if (continues) {
@@ -111,7 +111,7 @@ final class AsyncSteps {
         return repeat(0, () -> {
             int from = position.getAndAdd(size);
             int to = Math.min(from + size, items.size());
-            return paced(() -> action.apply(items.subList(from, to)).thenApply(any -> to < items.size()));
+            return paced(() -> action.apply(items.subList(from, to)).thenApply(_ -> to < items.size()));
         });
     }
 
@@ -119,7 +119,7 @@ final class AsyncSteps {
     static <T, R> CompletableFuture<List<R>> forAll(Collection<T> items, Function<T, CompletableFuture<R>> action) {
         var futures = items.stream().map(action).toList();
         return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-                .thenApply(any -> futures.stream().map(CompletableFuture::join).toList());
+                .thenApply(_ -> futures.stream().map(CompletableFuture::join).toList());
     }
 
     static String reason(Throwable failure) {
@@ -135,7 +135,7 @@ final class AsyncSteps {
         var future = new CompletableFuture<T>();
         long id = lastId.incrementAndGet();
         unfinished.put(id, future);
-        var unused = future.whenComplete((value, failure) -> unfinished.remove(id));
+        var _ = future.whenComplete((value, failure) -> unfinished.remove(id));
         if (isClosed) {
             fail(future);
         }

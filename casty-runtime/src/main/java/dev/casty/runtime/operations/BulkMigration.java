@@ -77,14 +77,14 @@ final class BulkMigration {
     CompletableFuture<MigrationResult> run() {
         var scan = new StateScan(rewrites.calls(), rewrites.actors().states().isShared(), this::report)
                 .run(AdminWire.Call.VERSIONS, type.stableName(), NodeRewrites.Version::read, this::visit);
-        Completions.forward(scan.thenApply(any -> totals()), result);
+        Completions.forward(scan.thenApply(_ -> totals()), result);
         return result;
     }
 
     private CompletableFuture<Boolean> visit(List<NodeRewrites.Version> page) {
         var outdated = new ArrayList<String>();
         page.forEach(each -> count(each, outdated));
-        return migrate(outdated).thenApply(any -> {
+        return migrate(outdated).thenApply(_ -> {
             progress.accept(totals());
             return !result.isDone();
         });

@@ -104,8 +104,8 @@ final class BulkRepair {
                 () -> calls.effects(
                                 new EffectQuery(filter, position, BATCH_SIZE, !position.equals(EffectPosition.START)))
                         .thenCompose(this::repair));
-        var result = loop.thenApply(any -> totals());
-        var unused = result.whenComplete((any, failure) -> loop.cancel(false));
+        var result = loop.thenApply(_ -> totals());
+        var _ = result.whenComplete((_, failure) -> loop.cancel(false));
         return result;
     }
 
@@ -126,7 +126,7 @@ final class BulkRepair {
         position = effects.isEmpty() ? position : EffectPosition.of(effects.getLast());
         var jobs = jobsFor(effects);
         lastProgressNanos = steps.nanoTime();
-        return steps.repeat(RETRY_MILLIS, () -> attempt(jobs)).thenApply(any -> {
+        return steps.repeat(RETRY_MILLIS, () -> attempt(jobs)).thenApply(_ -> {
             for (var each : jobs) {
                 failed += each.remaining;
                 report(each.request.path() + ": " + each.problem);
@@ -148,7 +148,7 @@ final class BulkRepair {
                         && each.id().equals(EffectIds.base(each.id()))) {
                     droppedCalls.put(each.id(), each.actor());
                 }
-                byActor.computeIfAbsent(List.of(each.actor(), each.node()), any -> new ArrayList<>())
+                byActor.computeIfAbsent(List.of(each.actor(), each.node()), _ -> new ArrayList<>())
                         .add(asRequested(each));
             }
         }

@@ -74,7 +74,7 @@ final class ClusterSearch {
                     nodes.removeAll(answers.failures().keySet());
                     return nodes.isEmpty() ? CompletableFuture.completedFuture(true) : steps.repeat(0, this::step);
                 })
-                .thenApply(any -> new StoredActorPage(
+                .thenApply(_ -> new StoredActorPage(
                         matches,
                         nodes.isEmpty() ? "" : AdminWire.toCursor(new Cursor(nodes.getFirst(), position)::write),
                         gaps));

@@ -30,7 +30,7 @@ record EffectGauges(EffectIndex index, Clock clock) {
                 }
             }
         }
-        var unused = CompletableFuture.allOf(index.includeNewShards(), index.includeChanges());
+        var _ = CompletableFuture.allOf(index.includeNewShards(), index.includeChanges());
         return List.of(DEAD.of(known(dead, isComplete)), OLDEST.of(known(oldestSeconds, isComplete)));
     }
 

@@ -53,9 +53,8 @@ final class EffectIndex {
                 () -> actors.states()
                         .ownership()
                         .thenCompose(this::scan)
-                        .whenComplete((any, failure) -> isScanned = failure == null));
-        updates =
-                new SerialTask(steps, () -> update().whenComplete((any, failure) -> isUpdateFailing = failure != null));
+                        .whenComplete((_, failure) -> isScanned = failure == null));
+        updates = new SerialTask(steps, () -> update().whenComplete((_, failure) -> isUpdateFailing = failure != null));
     }
 
     /** Returns the effects of each actor in order, starting at a path. */
@@ -106,7 +105,7 @@ final class EffectIndex {
         effects.paths().filter(acquired::includes).forEach(actors.changes()::add);
         return new PacedScan(steps, cursor -> page(cursor, acquired), this::read, this::visit)
                 .run(updates::request)
-                .thenApply(any -> {
+                .thenApply(_ -> {
                     scanned = owned.tokens();
                     return true;
                 });
@@ -131,7 +130,7 @@ final class EffectIndex {
             if (!actors.listStored(path, entries, false).isEmpty()) {
                 actors.changes().add(path);
             }
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             actors.changes().add(path);
         }
     }
@@ -154,7 +153,7 @@ final class EffectIndex {
         var reads = new WindowedReads(steps);
         return steps.inBatches(
                         paths, BATCH_SIZE, batch -> AsyncSteps.forAll(batch, path -> update(path, reads, problem::set)))
-                .whenComplete((any, failure) -> unreadable = Objects.requireNonNull(problem.get()));
+                .whenComplete((_, failure) -> unreadable = Objects.requireNonNull(problem.get()));
     }
 
     private CompletableFuture<Boolean> update(String path, WindowedReads reads, Consumer<String> problem) {

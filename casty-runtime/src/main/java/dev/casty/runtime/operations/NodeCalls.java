@@ -90,7 +90,7 @@ record NodeCalls(
                             }
                             return true;
                         }))
-                .thenApply(any -> answers);
+                .thenApply(_ -> answers);
     }
 
     private CompletableFuture<byte[]> send(String node, byte[] request, long timeoutMillis) {

@@ -86,8 +86,8 @@ final class NodeOperations {
 
     private CompletableFuture<byte[]> shards(List<String> toClaim) {
         var claimed = steps.within(WAIT_MILLIS, "the coordination store", states.claim(toClaim))
-                .handle((any, late) -> true);
-        return encode(claimed.thenCompose(any -> states.shards()), (out, shards) -> {
+                .handle((_, late) -> true);
+        return encode(claimed.thenCompose(_ -> states.shards()), (out, shards) -> {
             AdminWire.writeStrings(out, shards.stored());
             AdminWire.writeStrings(out, shards.owned().keySet());
         });
@@ -113,7 +113,7 @@ final class NodeOperations {
         CompletableFuture<?> refresh =
                 query.continuesRepair() ? scan : CompletableFuture.allOf(scan, index.includeChanges());
         long waitMillis = overdueRefresh.isDone() ? WAIT_MILLIS : SHORT_WAIT_MILLIS;
-        return steps.within(waitMillis, "the index", refresh.copy()).handle((any, failure) -> {
+        return steps.within(waitMillis, "the index", refresh.copy()).handle((_, failure) -> {
             if (refresh.isCompletedExceptionally()) {
                 matches.gaps.add("its stored actors can't be indexed: " + AsyncSteps.reason(refresh.exceptionNow()));
             } else if (!refresh.isDone()) {

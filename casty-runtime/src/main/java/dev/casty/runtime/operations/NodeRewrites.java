@@ -122,11 +122,11 @@ record NodeRewrites(ActorAccess actors) {
             var target = GeneratedRef.of(key.ref(actors.environment().system(), name))
                     .target();
             ((ActorEndpoint) target).deliver(new Barrier(() -> started.complete(true)));
-            return started.thenCompose(any -> activeCell(path)); // in the same task, or the actor may be evicted
+            return started.thenCompose(_ -> activeCell(path)); // in the same task, or the actor may be evicted
         }
         return actors.states()
                 .activate(path, key == null ? null : key.spec(name))
-                .thenCompose(any -> activeCell(path));
+                .thenCompose(_ -> activeCell(path));
     }
 
     private CompletableFuture<Optional<Cell>> activeCell(String path) {
@@ -149,6 +149,6 @@ record NodeRewrites(ActorAccess actors) {
         // An outdated state was not in use, and a million of them must not stay in memory.
         return version == 0
                 ? rewritten
-                : rewritten.thenCompose(problem -> CellRepairs.passivate(cell).thenApply(any -> problem));
+                : rewritten.thenCompose(problem -> CellRepairs.passivate(cell).thenApply(_ -> problem));
     }
 }

@@ -205,6 +205,6 @@ record NodeStates(
     CompletableFuture<?> activate(String path, @Nullable ActorSpec<?> spec) {
         return host == null || !isSharded(path)
                 ? CompletableFuture.completedFuture(true)
-                : host.shardedStates().activate(path, spec).thenApplyAsync(any -> true, environment.callbacks());
+                : host.shardedStates().activate(path, spec).thenApplyAsync(_ -> true, environment.callbacks());
     }
 }

@@ -50,7 +50,7 @@ final class PacedScan {
                         reader,
                         (path, entries) -> summarize.apply(path, entries).ifPresent(found::add))
                 .run(() -> CompletableFuture.completedFuture(true))
-                .thenApply(any -> found);
+                .thenApply(_ -> found);
     }
 
     /** Visits all states, one at a time, and waits for {@code afterSlice} at the end of each slice. */
@@ -58,7 +58,7 @@ final class PacedScan {
         return steps.repeat(
                 0,
                 () -> steps.paced(
-                        () -> slice(0).thenCompose(any -> afterSlice.get()).thenApply(any -> !cursor.isAtEnd())));
+                        () -> slice(0).thenCompose(_ -> afterSlice.get()).thenApply(_ -> !cursor.isAtEnd())));
     }
 
     /** A slice also ends with its page, because listing is all the work if few keys are wanted. */

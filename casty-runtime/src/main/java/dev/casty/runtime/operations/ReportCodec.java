@@ -218,7 +218,7 @@ final class ReportCodec {
                 AdminWire.writeList(out, entries.entries(), ReportCodec::writeEntry);
                 out.packLong(entries.omitted());
             }
-            case Value.Hidden hidden -> out.packString("hidden");
+            case Value.Hidden _ -> out.packString("hidden");
         }
     }
 

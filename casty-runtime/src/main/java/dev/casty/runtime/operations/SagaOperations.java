@@ -87,14 +87,14 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                             each.report(waiting);
                         }
                         counts.merge(each.position(), 1L, Long::sum);
-                        var first = oldest.computeIfAbsent(each.position(), any -> new TreeSet<>(Found.ORDER));
+                        var first = oldest.computeIfAbsent(each.position(), _ -> new TreeSet<>(Found.ORDER));
                         if (first.add(each) && first.size() > MAX_PATHS) {
                             first.pollLast();
                         }
                     }
                     return CompletableFuture.completedFuture(true);
                 })
-                .thenApply(any -> new SagaOverview(
+                .thenApply(_ -> new SagaOverview(
                         oldest.entrySet().stream()
                                 .map(each -> new SagaOverview.Group(
                                         each.getKey().actorType(),

@@ -51,7 +51,7 @@ final class Scrubber {
     private synchronized void schedule(NodeCalls calls, Duration delay) {
         if (!isClosed) {
             timer = scheduler.schedule(delay.toNanos(), () -> {
-                var unused = scrub(calls, List.of(calls.self())).thenAccept(result -> {
+                var _ = scrub(calls, List.of(calls.self())).thenAccept(result -> {
                     if (!result.isComplete()) {
                         LOG.warn(
                                 "The journal's daily scrub was incomplete, so erased values may remain in its files:"
@@ -69,7 +69,7 @@ final class Scrubber {
         if (step == Step.PREPARE) {
             latest.put(Step.POLL_PREPARE, states.prepareScrub());
         } else if (step == Step.SCRUB) {
-            latest.put(Step.POLL_SCRUB, Scrubbing.scrub(states.own()).thenApply(any -> ""));
+            latest.put(Step.POLL_SCRUB, Scrubbing.scrub(states.own()).thenApply(_ -> ""));
         }
         var result = latest.getOrDefault(pollOf(step), CompletableFuture.completedFuture("it has restarted"));
         return AdminWire.encode(
@@ -89,7 +89,7 @@ final class Scrubber {
                     problems.addAll(owners.gaps());
                     return run(calls, owners.nodes(), Step.PREPARE, problems);
                 })
-                .thenCompose(any -> run(calls, nodes, Step.SCRUB, problems))
+                .thenCompose(_ -> run(calls, nodes, Step.SCRUB, problems))
                 .thenApply(done -> new RepairResult(
                         done,
                         0,
@@ -119,7 +119,7 @@ final class Scrubber {
                                 return !running.isEmpty();
                             });
                 })
-                .thenApply(any -> nodes.size() - (problems.size() - earlierProblems));
+                .thenApply(_ -> nodes.size() - (problems.size() - earlierProblems));
     }
 
     synchronized void close() {

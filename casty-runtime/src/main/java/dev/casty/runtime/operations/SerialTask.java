@@ -19,7 +19,7 @@ final class SerialTask {
     synchronized CompletableFuture<Boolean> request() {
         if (!isQueued) {
             isQueued = true;
-            last = steps.detach(last.exceptionally(reported -> false), any -> run());
+            last = steps.detach(last.exceptionally(reported -> false), _ -> run());
         }
         return last.copy();
     }

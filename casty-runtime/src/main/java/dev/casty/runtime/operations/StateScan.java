@@ -43,7 +43,7 @@ final class StateScan {
             Function<List<T>, CompletableFuture<Boolean>> visit) {
         var steps = calls.steps();
         return steps.start(this::findNodes)
-                .thenCompose(any -> steps.repeat(
+                .thenCompose(_ -> steps.repeat(
                         0,
                         () -> steps.paced(() -> nodes.isEmpty()
                                 ? CompletableFuture.completedFuture(false)

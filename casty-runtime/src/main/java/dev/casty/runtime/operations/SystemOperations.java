@@ -284,7 +284,7 @@ public final class SystemOperations implements Operations {
         return repair(
                         RepairAction.RETRY,
                         EffectFilter.all().ofActor(saga.path()).withStatus(EffectReport.Status.FAILING))
-                .thenCompose(any -> saga.askUntypedAsync(new Resume(), null))
+                .thenCompose(_ -> saga.askUntypedAsync(new Resume(), null))
                 .thenApply(SagaStatus.class::cast);
     }
 

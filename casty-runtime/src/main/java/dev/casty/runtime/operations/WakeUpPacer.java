@@ -45,7 +45,7 @@ record WakeUpPacer(ActorAccess actors, AsyncSteps steps, Consumer<String> wake) 
     private CompletableFuture<Boolean> wakeGroup(Deque<DueActor> due) {
         var budget = actors.environment().memoryBudget();
         return averageBytes(List.copyOf(due))
-                .thenCompose(bytes -> awaitEarlierActivations(budget).thenApply(any -> {
+                .thenCompose(bytes -> awaitEarlierActivations(budget).thenApply(_ -> {
                     long size = Math.max(1, budget.limitBytes() / GROUPS_PER_BUDGET / Math.max(1, bytes));
                     for (long woken = 0; woken < size && !due.isEmpty(); woken++) {
                         wake.accept(due.remove().key());

@@ -22,7 +22,7 @@ final class WindowedReads {
     /** Runs a task when it is its turn. It must record the state in the window, and its result must not retain it. */
     <T> CompletableFuture<T> run(Function<ReadWindow, CompletableFuture<T>> task) {
         var turn = new CompletableFuture<Boolean>();
-        var result = steps.detach(turn, any -> task.apply(window));
+        var result = steps.detach(turn, _ -> task.apply(window));
         synchronized (this) {
             waiting.add(turn);
         }

@@ -81,7 +81,7 @@ final class ActorGauges {
     }
 
     private static void visit(Cell cell, Map<Class<?>, Count> counts) {
-        var count = counts.computeIfAbsent(cell.actorType().standsFor().actorClass(), any -> new Count());
+        var count = counts.computeIfAbsent(cell.actorType().standsFor().actorClass(), _ -> new Count());
         count.isDurable |= cell.actorType().durable();
         count.add(cell.stats());
         cell.visitChildren(child -> visit(child, counts));

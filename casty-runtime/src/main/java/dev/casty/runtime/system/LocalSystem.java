@@ -133,7 +133,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, PoolSystem,
         }
         var system = new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
         try {
-            system.startSchedules(any -> true);
+            system.startSchedules(_ -> true);
         } catch (RuntimeException e) { // two schedules have one name
             system.close();
             throw e;

@@ -149,7 +149,7 @@ record Reactivator(CellEnvironment environment, TopLevelActors actors, WakeUpGat
     private void read(String path, Consumer<Stored> action, Runnable finish) {
         var journal = path.startsWith("/") ? environment.journal(path) : null;
         var reading = journal == null ? environment.readForInspection(path) : journal.readAsync(path);
-        var unused = reading.whenCompleteAsync(
+        var _ = reading.whenCompleteAsync(
                 (stored, failure) -> {
                     try {
                         if (stored != null) {

@@ -78,7 +78,7 @@ final class SystemInspector implements Inspector {
         var running = running().cells();
         var counts = new HashMap<ActorType<?, ?>, Count>();
         tree.visitAll((actor, parent) -> {
-            var count = counts.computeIfAbsent(actor.actorType(), any -> new Count());
+            var count = counts.computeIfAbsent(actor.actorType(), _ -> new Count());
             count.actors++;
             count.waiting += CellInspection.mailboxSize(actor, running.contains(actor));
             count.troubled += actor.phase().isTroubled() ? 1 : 0;

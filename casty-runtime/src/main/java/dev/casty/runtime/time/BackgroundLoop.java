@@ -123,7 +123,7 @@ public final class BackgroundLoop {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
                 left = nanos - (System.nanoTime() - start);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -170,7 +170,7 @@ public final class BackgroundLoop {
         var last = thread;
         try {
             return last == null || last.join(timeout);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return true;
         }

@@ -31,7 +31,7 @@ class CallDepthTest {
 
         first.run((self, context) -> {
             dispatcher.onExecute(() -> calls.add(callsOfBatch()));
-            next.run((other, its) -> null);
+            next.run((other, _) -> null);
             return null;
         });
         dispatcher.runAll();

@@ -238,7 +238,7 @@ class TopLevelActorsTest {
         var random = new SplittableRandom(seed);
         try {
             start.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return;
         }
         for (int i = 0; i < 50 * FIRST_TABLE; i++) {

@@ -72,10 +72,10 @@ class BytecodeReaderTest {
         return switch (instruction) {
             case Instruction.Compute(int popped, int pushed) -> pushed - popped;
             case Instruction.PushNull() -> 1;
-            case Instruction.New(var type) -> 1;
+            case Instruction.New(var _) -> 1;
             case Instruction.Shuffle(int popped, var pushed) -> pushed.size() - popped;
-            case Instruction.Load(int slot, int size) -> size;
-            case Instruction.Store(int slot, int size) -> -size;
+            case Instruction.Load(int _, int size) -> size;
+            case Instruction.Store(int _, int size) -> -size;
             case Instruction.StoreElement() -> -3;
             case Instruction.GetField(var field, boolean isStatic) ->
                 Descriptors.size(field.descriptor()) - (isStatic ? 0 : 1);
@@ -86,7 +86,7 @@ class BytecodeReaderTest {
             case Instruction.Lambda lambda -> growth(lambda.descriptor());
             case Instruction.Dynamic dynamic -> growth(dynamic.descriptor());
             case Instruction.Jump jump -> -jump.popped();
-            case Instruction.Switch any -> -1;
+            case Instruction.Switch _ -> -1;
             case Instruction.Return(int size) -> -size;
             case Instruction.Throw() -> -1;
         };
@@ -102,8 +102,8 @@ class BytecodeReaderTest {
             case Instruction.Jump(int popped, int target) -> popped == 0 ? Stream.of(target) : Stream.of(target, next);
             case Instruction.Switch(var cases, int otherwise) ->
                 Stream.concat(cases.values().stream(), Stream.of(otherwise));
-            case Instruction.Return any -> Stream.empty();
-            case Instruction.Throw any -> Stream.empty();
+            case Instruction.Return _ -> Stream.empty();
+            case Instruction.Throw _ -> Stream.empty();
             default -> Stream.of(next);
         };
     }

@@ -33,7 +33,7 @@ class SlowHandlerDetectorTest {
             try {
                 begun.put((Worker) Runner.current());
                 mayEnd.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

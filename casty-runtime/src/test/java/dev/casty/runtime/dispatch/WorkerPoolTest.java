@@ -336,7 +336,7 @@ class WorkerPoolTest {
         void run(WorkerPool pool) {
             try {
                 body.run(pool);
-            } catch (InterruptedException | IOException e) {
+            } catch (InterruptedException | IOException _) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -577,7 +577,7 @@ class WorkerPoolTest {
             begun.countDown();
             try {
                 Thread.sleep(60_000);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted.countDown();
             }
         };
@@ -692,7 +692,7 @@ class WorkerPoolTest {
     private static void sleep(long millis) {
         try {
             Thread.sleep(millis);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

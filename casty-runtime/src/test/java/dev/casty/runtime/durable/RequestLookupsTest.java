@@ -68,7 +68,7 @@ class RequestLookupsTest {
 
     @Test
     void anIdStaysRecentForALookupAheadOfAHoldUntilThatIsAbandoned() {
-        var unused = lookups.startAhead("a");
+        var _ = lookups.startAhead("a");
         commit("a");
 
         lookups.dropAbandoned();
@@ -83,7 +83,7 @@ class RequestLookupsTest {
 
     @Test
     void aLookupAheadOfAHoldDoesNotKeepARolledBackIdFromBeingUsed() {
-        var unused = lookups.startAhead("other");
+        var _ = lookups.startAhead("other");
         commit("a");
         lookups.added("rolled back");
 

@@ -95,7 +95,7 @@ class BackgroundLoopTest {
         create(() -> {
             try {
                 Thread.sleep(LONG);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             return 0;

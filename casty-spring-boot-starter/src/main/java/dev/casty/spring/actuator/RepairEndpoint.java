@@ -105,7 +105,7 @@ public final class RepairEndpoint {
     private static String decode(String value) {
         try {
             return URLDecoder.decode(value, UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw invalidFilter();
         }
     }

@@ -28,7 +28,7 @@ final class ActorParameter extends MethodParameter {
         var parameter = new ActorParameter(constructor, names.indexOf(name), qualifier);
         parameter.initParameterNameDiscovery(new KnownNames(names));
         // Spring works with plain copies of the parameter, which keep only the values that have been computed.
-        var unusedName = parameter.getParameterName();
+        var _ = parameter.getParameterName();
         if (parameter.getParameterAnnotations().length == 0 && !qualifier.isEmpty()) {
             throw new IllegalStateException("@Provided(\"" + qualifier + "\") in " + constructor + " is not visible at"
                     + " run time. Compile the actor with the same version of casty-annotations and casty-processor");

@@ -32,7 +32,7 @@ public final class BeanProvider implements Provider {
                     .actorClass()
                     .getDeclaredConstructor(signature.parameterTypes().toArray(Class<?>[]::new));
             return new ConstructorInjector(beans, constructor, signature.parameterNames());
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             LOG.warn(
                     "The constructor {} is not available to Spring. Its parameters are injected by type and by the name"
                             + " in @Provided only; @Qualifier and @Value have no effect."
@@ -53,7 +53,7 @@ public final class BeanProvider implements Provider {
         }
         try {
             return BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, requirement.rawType(), requirement.name());
-        } catch (NoSuchBeanDefinitionException none) {
+        } catch (NoSuchBeanDefinitionException _) {
             return null;
         }
     }

@@ -86,7 +86,7 @@ final class ConstructorInjector implements Provider {
         } catch (NoUniqueBeanDefinitionException e) {
             return Optional.of("several beans match (" + e.getMessage() + "). Add a @Qualifier, name the parameter"
                     + " after one of the beans, or mark one as @Primary");
-        } catch (NoSuchBeanDefinitionException e) {
+        } catch (NoSuchBeanDefinitionException _) {
             var qualifiers = springAnnotations(requirement);
             return Optional.of(qualifiers.isEmpty() ? NO_BEAN : NO_BEAN + ". Its annotations are " + qualifiers);
         } catch (BeansException | IllegalArgumentException e) {

@@ -36,7 +36,7 @@ public abstract class ShutdownStep implements SmartLifecycle {
         }
         try {
             shutDown();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             LOG.warn(
                     "{} was interrupted; shutdown continues without it."
                             + " Give the application more time to shut down",

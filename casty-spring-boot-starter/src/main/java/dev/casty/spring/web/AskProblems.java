@@ -120,16 +120,16 @@ public final class AskProblems {
 
     private static HttpStatus statusOf(AskException failure) {
         return switch (failure) {
-            case UnhandledMessageException unhandled -> HttpStatus.CONFLICT;
-            case RequestConflictException conflict -> HttpStatus.CONFLICT;
-            case MailboxFullException full -> HttpStatus.SERVICE_UNAVAILABLE;
-            case OwnerUnavailableException noOwner -> HttpStatus.SERVICE_UNAVAILABLE;
-            case NodeUnreachableException unreachable -> HttpStatus.SERVICE_UNAVAILABLE;
-            case QuorumUnavailableException noQuorum -> HttpStatus.SERVICE_UNAVAILABLE;
-            case ActorStoppedException stopped -> HttpStatus.SERVICE_UNAVAILABLE;
-            case AskInterruptedException interrupted -> HttpStatus.SERVICE_UNAVAILABLE;
-            case AskTimeoutException timeout -> HttpStatus.GATEWAY_TIMEOUT;
-            case TransactionInDoubtException inDoubt -> HttpStatus.SERVICE_UNAVAILABLE;
+            case UnhandledMessageException _ -> HttpStatus.CONFLICT;
+            case RequestConflictException _ -> HttpStatus.CONFLICT;
+            case MailboxFullException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case OwnerUnavailableException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case NodeUnreachableException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case QuorumUnavailableException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case ActorStoppedException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case AskInterruptedException _ -> HttpStatus.SERVICE_UNAVAILABLE;
+            case AskTimeoutException _ -> HttpStatus.GATEWAY_TIMEOUT;
+            case TransactionInDoubtException _ -> HttpStatus.SERVICE_UNAVAILABLE;
             case TransactionAbortedException aborted when aborted.isTemporary() -> HttpStatus.SERVICE_UNAVAILABLE;
             case TransactionAbortedException aborted
             when aborted.getCause() instanceof UnhandledMessageException -> HttpStatus.CONFLICT;

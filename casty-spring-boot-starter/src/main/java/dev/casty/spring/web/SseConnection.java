@@ -68,7 +68,7 @@ public final class SseConnection implements Flow.Subscriber<Emitted<?>> {
                             + " Check that the event can be converted to JSON",
                     e);
         } finally {
-            var unused = subscription.thenAccept(Flow.Subscription::cancel);
+            var _ = subscription.thenAccept(Flow.Subscription::cancel);
             onClosed.accept(this);
             response.complete();
         }

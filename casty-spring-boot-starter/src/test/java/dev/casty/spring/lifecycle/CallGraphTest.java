@@ -37,7 +37,7 @@ class CallGraphTest {
         }
 
         void lambda() {
-            collected.forEach(each -> system.health());
+            collected.forEach(_ -> system.health());
         }
 
         void methodReference() {

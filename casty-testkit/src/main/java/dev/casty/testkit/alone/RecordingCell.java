@@ -227,7 +227,7 @@ final class RecordingCell implements ActorCell {
     @Override
     public <R, T extends @Nullable Object> void pipeToSelf(
             R self, CompletionStage<T> stage, BiConsumer<R, T> done, BiConsumer<R, Throwable> failed) {
-        var unused = stage.whenComplete((result, failure) -> {
+        var _ = stage.whenComplete((result, failure) -> {
             if (failure == null) {
                 done.accept(self, result);
             } else {

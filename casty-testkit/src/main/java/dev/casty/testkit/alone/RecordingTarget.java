@@ -20,7 +20,7 @@ record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner, 
         implements Target {
     /** Creates a target that is not asked. */
     RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) {
-        this(log, path, owner, any -> false);
+        this(log, path, owner, _ -> false);
     }
 
     static <R extends ActorRef> R ref(ActorType<?, R> type, EffectLog log, String path, Supplier<ActorSystem> owner) {

@@ -146,8 +146,8 @@ public enum JournalRule {
         JournalTester.withOpen(journal, open -> {
             for (int i = 0; i < 1000; i++) {
                 int number = i;
-                var unused = open.appendAsync("/" + i % 7, i / 7 + (i == 500 ? 5 : 1), Kind.CHANGE, "x")
-                        .thenAccept(any -> notified.add(number));
+                var _ = open.appendAsync("/" + i % 7, i / 7 + (i == 500 ? 5 : 1), Kind.CHANGE, "x")
+                        .thenAccept(_ -> notified.add(number));
             }
         });
         Check.equal(

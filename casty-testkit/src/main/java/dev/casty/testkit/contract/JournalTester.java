@@ -49,7 +49,7 @@ record JournalTester(OpenJournal journal) {
 
     /** Appends an entry without waiting for the result. */
     void submit(String key, long sequence, Kind kind, String text) {
-        var unused = appendAsync(key, sequence, kind, text);
+        var _ = appendAsync(key, sequence, kind, text);
     }
 
     /** Appends an entry. The future holds the reason for a rejection, or is empty on success. */

@@ -95,7 +95,7 @@ public final class History<I, O> {
     public void askAsync(String key, I input, Supplier<? extends CompletionStage<? extends O>> ask) {
         var call = begin(key, input);
         try {
-            var unused = ask.get()
+            var _ = ask.get()
                     .whenComplete((answer, failure) ->
                             call.ended(failure == null ? new Outcome.Returned<>(answer) : Outcome.of(failure)));
         } catch (RuntimeException e) {

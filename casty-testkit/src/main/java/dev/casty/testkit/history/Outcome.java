@@ -32,11 +32,11 @@ public sealed interface Outcome<O> {
     static <O> Outcome<O> of(Throwable failure) {
         return switch (failure) {
             case CompletionException e when e.getCause() != null -> of(e.getCause());
-            case NotSentException e -> new Refused<>();
-            case OwnerUnavailableException e -> new Refused<>();
-            case UnknownTypeException e -> new Refused<>();
-            case MailboxFullException e -> new Refused<>();
-            case UnhandledMessageException e -> new Refused<>();
+            case NotSentException _ -> new Refused<>();
+            case OwnerUnavailableException _ -> new Refused<>();
+            case UnknownTypeException _ -> new Refused<>();
+            case MailboxFullException _ -> new Refused<>();
+            case UnhandledMessageException _ -> new Refused<>();
             default -> new Unknown<>();
         };
     }

@@ -81,7 +81,7 @@ final class Fixture {
                         extensions(type),
                         Stream.of(type.getDeclaredConstructors())
                                 .filter(each -> each.getParameterCount() > (isInner(type) ? 1 : 0))
-                                .map(each -> "constructor parameters"))
+                                .map(_ -> "constructor parameters"))
                 .flatMap(each -> each);
     }
 

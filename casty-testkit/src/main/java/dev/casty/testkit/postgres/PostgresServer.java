@@ -201,7 +201,7 @@ public final class PostgresServer implements AutoCloseable {
             return lines.size() >= 8
                     && lines.getFirst().equals("" + pid)
                     && lines.getLast().startsWith("ready");
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return false; // the file is also missing briefly while the server replaces a stale one
         }
     }

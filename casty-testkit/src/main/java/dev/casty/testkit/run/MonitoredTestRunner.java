@@ -53,7 +53,7 @@ public final class MonitoredTestRunner {
                 detector.check();
             } catch (ExecutionException e) {
                 throw e.getCause();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 var failure = StallError.interrupted();
                 run.abandon(failure);
                 thread.interrupt();

@@ -97,7 +97,7 @@ public final class SimulatedThread extends Runner {
         try {
             baton.acquire();
             return true;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -114,7 +114,7 @@ public final class Redaction {
 
     private static String text(Value value) {
         return switch (value) {
-            case Value.Hidden hidden -> HIDDEN;
+            case Value.Hidden _ -> HIDDEN;
             case Value.Literal literal -> literal.text();
             case Value.Text string -> string.text() + (string.omitted() > 0 ? "..." : "");
             case Value.Items items -> "[" + list(items.values().stream().map(Redaction::text), items.omitted()) + "]";
@@ -136,7 +136,7 @@ public final class Redaction {
         try {
             var text = Objects.requireNonNullElse(value.toString(), "null");
             return text.startsWith(type.getName() + "@") ? type.getSimpleName() : text;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return MessageNames.of(value);
         }
     }

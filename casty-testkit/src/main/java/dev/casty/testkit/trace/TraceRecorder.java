@@ -123,11 +123,11 @@ public final class TraceRecorder implements MessageListener {
             case SystemEvent.Unhandled unhandled ->
                 trace.note(name + " has no handler for " + MessageNames.of(unhandled.message()));
             case SystemEvent.VersionOverwritten lost -> trace.note(name + " loses changes: " + lost.lost());
-            case SystemEvent.ActorRestarted restarted -> {} // actorStarted() records the restart
+            case SystemEvent.ActorRestarted _ -> {} // actorStarted() records the restart
             case SystemEvent.RequestShed shed ->
                 trace.note(name + " is overloaded, and sheds " + MessageNames.of(shed.message()));
-            case SystemEvent.EffectStuck stuck -> {} // each failed attempt is recorded
-            case SystemEvent.MailboxHighWater full -> {}
+            case SystemEvent.EffectStuck _ -> {} // each failed attempt is recorded
+            case SystemEvent.MailboxHighWater _ -> {}
         }
     }
 }

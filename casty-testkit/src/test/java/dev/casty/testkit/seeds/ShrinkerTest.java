@@ -23,10 +23,10 @@ class ShrinkerTest {
         return decisions -> {
             runs.incrementAndGet();
             var chosen = IntStream.range(0, CHOICES)
-                    .filter(each -> decisions.isNextChoiceRandom())
+                    .filter(_ -> decisions.isNextChoiceRandom())
                     .toArray();
             var happened = IntStream.range(0, EVENTS)
-                    .filter(each -> decisions.isNextEventRandom())
+                    .filter(_ -> decisions.isNextEventRandom())
                     .toArray();
             return countRandom(IntStream.of(chosen), IntStream.of(choices)) == choices.length
                     && countRandom(IntStream.of(happened), IntStream.of(events)) == events.length;

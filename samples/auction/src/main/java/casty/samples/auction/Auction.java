@@ -87,7 +87,7 @@ final class Auction {
         switch (result) {
             case Result.Refused<Void>(var reason) -> reject(call, reason, ctx);
             case Result.Unknown<Void>() -> reject(call, "Your wallet did not respond", ctx);
-            case Result.Done<Void> done -> decide(call, call.bid(), ctx);
+            case Result.Done<Void> _ -> decide(call, call.bid(), ctx);
         }
     }
 

@@ -108,7 +108,7 @@ class KafkaKillsTest {
         for (int i = 0; i < count; i++) {
             int cents = ++payments;
             var owner = "owner " + cents % ACCOUNTS;
-            var balances = expected.computeIfAbsent(owner, any -> new ArrayList<>());
+            var balances = expected.computeIfAbsent(owner, _ -> new ArrayList<>());
             balances.add((balances.isEmpty() ? 0 : balances.getLast()) + cents);
             sent.add(producer.send(new ProducerRecord<>(Clients.PAYMENTS, owner, String.valueOf(cents))));
         }
@@ -135,7 +135,7 @@ class KafkaKillsTest {
         var position = new String(record.headers().lastHeader("position").value(), StandardCharsets.UTF_8);
         var earlier = byPosition.putIfAbsent(position, record.value());
         if (earlier == null) {
-            published.computeIfAbsent(record.key(), any -> new ArrayList<>()).add(Long.valueOf(record.value()));
+            published.computeIfAbsent(record.key(), _ -> new ArrayList<>()).add(Long.valueOf(record.value()));
         } else {
             assertThat(record.value()).as("the event at %s", position).isEqualTo(earlier);
             duplicates++;

@@ -88,8 +88,7 @@ final class Cart {
                 ctx.remind("expiry", EXPIRY, new Expire());
                 payer.fail(new RefusedException(reason));
             }
-            case Result.Unknown<String> dropped ->
-                payer.fail(new RefusedException("an operator has ended the payment"));
+            case Result.Unknown<String> _ -> payer.fail(new RefusedException("an operator has ended the payment"));
         }
         payer = null;
         ordered = List.of();

@@ -21,7 +21,7 @@ class ShopService {
             if (cents > 10_000) {
                 throw new RefusedException("the bank refuses more than 100 euros");
             }
-            return receipts.computeIfAbsent(key, any -> "receipt for " + customer + ", " + cents + " cents");
+            return receipts.computeIfAbsent(key, _ -> "receipt for " + customer + ", " + cents + " cents");
         };
     }
 }

@@ -62,7 +62,7 @@ final class Album {
                 ctx.emit(new Rendered(call.photo()));
             }
             case Result.Refused<byte[]> refused -> reject(call.photo(), refused.reason(), ctx);
-            case Result.Unknown<byte[]> unknown -> reject(call.photo(), "the job was dropped", ctx);
+            case Result.Unknown<byte[]> _ -> reject(call.photo(), "the job was dropped", ctx);
         }
     }
 

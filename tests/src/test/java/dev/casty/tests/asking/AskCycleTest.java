@@ -94,7 +94,7 @@ class AskCycleTest {
             var b = puppet(sim.system(), "b");
             // a's handler returns without replying, so b can ask a before it completes the ReplyTo.
             var reply = a.askAsync(new Puppet.Defer((ctx, replyTo) ->
-                    b.send(new Puppet.Act(its -> replyTo.send("got " + a.ask(new Puppet.Compute(itself -> 3)))))));
+                    b.send(new Puppet.Act(_ -> replyTo.send("got " + a.ask(new Puppet.Compute(itself -> 3)))))));
             sim.runUntilIdle();
             assertThat(reply).isCompletedWithValue("got 3");
         });
@@ -108,7 +108,7 @@ class AskCycleTest {
             var c = puppet(sim.system(), "c");
             var answer = new AtomicReference<Object>();
             // b passes a's ReplyTo to c and then asks a, which is unblocked as soon as c replies.
-            a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Defer((its, replyTo) -> {
+            a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Defer((_, replyTo) -> {
                 c.send(new Puppet.Act(that -> replyTo.send("from c")));
                 answer.set(a.ask(new Puppet.Compute(self -> "from a")));
             }))));

@@ -193,7 +193,7 @@ class AskInterruptTest {
                 try {
                     thread.join();
                     ended = true;
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     // One of the last interrupts; keep waiting.
                 }
             }

@@ -208,7 +208,7 @@ class ReplyTest {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var reply = puppet(sim)
                     .ask(new Puppet.Defer(
-                            (ctx, replyTo) -> other.send(new Puppet.Act(its -> replyTo.send("from the other")))));
+                            (ctx, replyTo) -> other.send(new Puppet.Act(_ -> replyTo.send("from the other")))));
             assertThat(reply).isEqualTo("from the other");
         });
     }
@@ -321,7 +321,7 @@ class ReplyTest {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             assertThatThrownBy(() -> puppet.ask(
                             new Puppet.Compute(ctx -> {
-                                quietly(() -> other.ask(new Puppet.Defer((its, replyTo) -> {}), Duration.ofMillis(50)));
+                                quietly(() -> other.ask(new Puppet.Defer((_, replyTo) -> {}), Duration.ofMillis(50)));
                                 return "slow";
                             }),
                             Duration.ofMillis(5)))

@@ -132,8 +132,8 @@ class WaitCycleTest {
             sim.slowDisk(Duration.ofMillis(5), Duration.ofMillis(10));
             sim.actor("table", GuardianRef.spec(new Script())).ask(new Guardian.Act(ctx -> {
                 var dealer = ctx.actor("dealer", StoredPuppetRef.spec());
-                dealer.send(run(its -> {}));
-                attempt(() -> dealer.ask(run(its -> {
+                dealer.send(run(_ -> {}));
+                attempt(() -> dealer.ask(run(_ -> {
                     throw new IllegalStateException("jammed");
                 })));
             }));
@@ -171,9 +171,9 @@ class WaitCycleTest {
             parent.send(new Puppet.Act(ctx -> {
                 for (var name : List.of("b", "c")) {
                     ctx.actor(name, PuppetRef.spec(new Script()))
-                            .send(new Puppet.Act(its -> attempt(() -> parent.ask(NOTE))));
+                            .send(new Puppet.Act(_ -> attempt(() -> parent.ask(NOTE))));
                 }
-                quietly(() -> silent.ask(new Puppet.Defer((its, replyTo) -> {}), Duration.ofMillis(100)));
+                quietly(() -> silent.ask(new Puppet.Defer((_, replyTo) -> {}), Duration.ofMillis(100)));
                 throw new IllegalStateException("jammed");
             }));
             sim.advance(Duration.ofMillis(200));
@@ -216,13 +216,13 @@ class WaitCycleTest {
         forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
-            a.ask(new Puppet.Act(ctx -> b.askAsync(new Puppet.Act(its -> attempt(() -> a.ask(NOTE))))
-                    .join()));
+            a.ask(new Puppet.Act(ctx ->
+                    b.askAsync(new Puppet.Act(_ -> attempt(() -> a.ask(NOTE)))).join()));
             assertCycle(sim, "/b asks /a (Puppet.Note), which waits for the future of an ask to /b (Puppet.Act).");
 
             failures.clear();
             a.ask(new Puppet.Act(ctx ->
-                    b.ask(new Puppet.Act(its -> attempt(() -> a.askAsync(NOTE).get())))));
+                    b.ask(new Puppet.Act(_ -> attempt(() -> a.askAsync(NOTE).get())))));
             assertCycle(sim, "/b waits for the future of an ask to /a (Puppet.Note), which asks /b (Puppet.Act).");
         });
     }
@@ -233,8 +233,8 @@ class WaitCycleTest {
             puppet(system, "a").ask(new Puppet.Act(ctx -> {
                 attempt(() -> ctx.self()
                         .askAsync(NOTE)
-                        .thenApply(any -> 1)
-                        .thenApply(any -> 2)
+                        .thenApply(_ -> 1)
+                        .thenApply(_ -> 2)
                         .join());
                 attempt(() -> ctx.self().askAsync(NOTE).get(1, TimeUnit.DAYS));
                 attempt(() ->
@@ -252,7 +252,7 @@ class WaitCycleTest {
                 var polled = ctx.self().askAsync(NOTE);
                 attempt(() -> polled.get(20, TimeUnit.MILLISECONDS));
                 var limited = ctx.self().askAsync(NOTE);
-                limited.thenApply(any -> 1)
+                limited.thenApply(_ -> 1)
                         .completeOnTimeout(0, 20, TimeUnit.MILLISECONDS)
                         .join();
                 var raced = ctx.self().askAsync(NOTE);
@@ -274,9 +274,8 @@ class WaitCycleTest {
         forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
-            a.ask(new Puppet.Act(ctx ->
-                    attempt(() -> b.askAsync(new Puppet.Act(its -> attempt(() -> a.ask(NOTE))), SHORT)
-                            .join())));
+            a.ask(new Puppet.Act(ctx -> attempt(() -> b.askAsync(new Puppet.Act(_ -> attempt(() -> a.ask(NOTE))), SHORT)
+                    .join())));
             sim.runUntilIdle();
             assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);
         });
@@ -298,7 +297,7 @@ class WaitCycleTest {
         forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
-            a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Act(its -> attempt(() -> a.ask(NOTE, SHORT))), SHORT)));
+            a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Act(_ -> attempt(() -> a.ask(NOTE, SHORT))), SHORT)));
             assertCycle(sim, "/b asks /a");
         });
     }
@@ -310,7 +309,7 @@ class WaitCycleTest {
             pinned(cluster, 1, "b");
             var aFromB = seenFrom(cluster, 1, "a");
             var bFromA = seenFrom(cluster, 0, "b");
-            var askBack = run(its -> attempt(() -> aFromB.ask(run(any -> {}))));
+            var askBack = run(_ -> attempt(() -> aFromB.ask(run(_ -> {}))));
             a.ask(run(ctx -> attempt(() -> bFromA.askAsync(askBack, SHORT).join())));
             cluster.advance(Duration.ofSeconds(1));
             assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);
@@ -358,12 +357,12 @@ class WaitCycleTest {
         forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = sim.actor("b", StoredPuppetRef.spec());
-            a.ask(new Puppet.Act(ctx -> b.once("id").ask(run(its -> attempt(() -> a.ask(NOTE))))));
+            a.ask(new Puppet.Act(ctx -> b.once("id").ask(run(_ -> attempt(() -> a.ask(NOTE))))));
             assertThat(failures).singleElement().isInstanceOf(AskCycleException.class);
 
             failures.clear();
             b.ask(run(ctx ->
-                    a.ask(new Puppet.Act(its -> attempt(() -> b.once("other").ask(run(any -> {})))))));
+                    a.ask(new Puppet.Act(_ -> attempt(() -> b.once("other").ask(run(_ -> {})))))));
             assertThat(failures).singleElement().isInstanceOf(AskCycleException.class);
         });
     }
@@ -394,13 +393,12 @@ class WaitCycleTest {
                     .getFirst();
             var b = puppet(sim.system(), "b");
 
-            puppet(sim.system(), "a").ask(new Puppet.Act(ctx -> attempt(() -> missing.ask(run(any -> {})))));
+            puppet(sim.system(), "a").ask(new Puppet.Act(ctx -> attempt(() -> missing.ask(run(_ -> {})))));
             assertThat(failures).singleElement().isInstanceOf(ActorStoppedException.class);
 
             failures.clear();
             puppet(sim.system(), "a")
-                    .ask(new Puppet.Act(ctx ->
-                            b.ask(new Puppet.Act(its -> attempt(() -> missing.ask(run(any -> {})))))));
+                    .ask(new Puppet.Act(ctx -> b.ask(new Puppet.Act(_ -> attempt(() -> missing.ask(run(_ -> {})))))));
             assertThat(failures).singleElement().isInstanceOf(AskCycleException.class);
         });
     }
@@ -435,8 +433,8 @@ class WaitCycleTest {
             var b = pinned(cluster, 1, "b");
             var aFromB = seenFrom(cluster, 1, "a");
             var bFromA = seenFrom(cluster, 0, "b");
-            a.send(run(ctx -> attempt(() -> bFromA.askAsync(run(
-                            its -> attempt(() -> aFromB.askAsync(run(any -> {})).join())))
+            a.send(run(ctx -> attempt(() -> bFromA.askAsync(
+                            run(_ -> attempt(() -> aFromB.askAsync(run(_ -> {})).join())))
                     .join())));
             cluster.advance(Duration.ofSeconds(1));
             assertThat(failures).isNotEmpty().hasOnlyElementsOfType(AskCycleException.class);
@@ -456,7 +454,7 @@ class WaitCycleTest {
             a.send(run(ctx -> {
                 ctx.actor("child", PuppetRef.spec(new Script()))
                         .send(new Puppet.Act(child -> attempt(() ->
-                                bFromA.ask(run(its -> attempt(() -> aFromB.ask(run(any -> {}), patient))), patient))));
+                                bFromA.ask(run(_ -> attempt(() -> aFromB.ask(run(_ -> {}), patient))), patient))));
                 quietly(() -> silent.ask(StoredPuppet.hold(), Duration.ofSeconds(3)));
                 ctx.stop();
             }));
@@ -480,7 +478,7 @@ class WaitCycleTest {
             var hold = StoredPuppet.hold();
             a.send(run(ctx -> attempt(() -> bFromA.ask(hold))));
             cluster.advance(Duration.ofMillis(500));
-            var asked = b.askAsync(run(ctx -> attempt(() -> aFromB.ask(run(any -> {})))));
+            var asked = b.askAsync(run(ctx -> attempt(() -> aFromB.ask(run(_ -> {})))));
             cluster.advance(Duration.ofSeconds(2));
             StoredPuppet.answer(hold, "at last");
             cluster.await(asked);

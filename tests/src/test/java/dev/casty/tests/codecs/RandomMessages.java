@@ -86,7 +86,7 @@ final class RandomMessages {
 
     private EnumSet<Size> sizes() {
         var sizes = EnumSet.noneOf(Size.class);
-        several(this::number).forEach(each -> sizes.add(Size.values()[random.nextInt(2)]));
+        several(this::number).forEach(_ -> sizes.add(Size.values()[random.nextInt(2)]));
         return sizes;
     }
 
@@ -125,7 +125,7 @@ final class RandomMessages {
                 sizes,
                 random.nextInt(3) == 0
                         ? Optional.empty()
-                        : Optional.of(Optional.of(text()).filter(any -> random.nextBoolean())));
+                        : Optional.of(Optional.of(text()).filter(_ -> random.nextBoolean())));
     }
 
     private Shape shape() {

@@ -189,8 +189,8 @@ class MovingActorsTest {
             named.forEach(each -> each.ask(run(ctx -> {})));
             var watcher = node.actor("watcher", StoredPuppetRef.spec().durable(false));
             watcher.ask(run(ctx -> {
-                members.forEach(each -> ctx.watch(each, run(its -> gone.add(each.path()))));
-                named.forEach(each -> ctx.watch(each, run(its -> gone.add(each.path()))));
+                members.forEach(each -> ctx.watch(each, run(_ -> gone.add(each.path()))));
+                named.forEach(each -> ctx.watch(each, run(_ -> gone.add(each.path()))));
             }));
             cluster.advance(Duration.ofSeconds(1));
 
@@ -219,7 +219,7 @@ class MovingActorsTest {
                             each.ask(new Member.Where()).equals(cluster.node(2).nodeId()))
                     .toList();
             node.actor("watcher", StoredPuppetRef.spec().durable(false))
-                    .ask(run(ctx -> members.forEach(each -> ctx.watch(each, run(its -> gone.add(each.path()))))));
+                    .ask(run(ctx -> members.forEach(each -> ctx.watch(each, run(_ -> gone.add(each.path()))))));
             cluster.advance(Duration.ofSeconds(1));
             if (isAfterJoin) {
                 Change.JOIN.apply(cluster);

@@ -116,7 +116,7 @@ class PipeToSelfTest {
             sim.system()
                     .actor("puppet", PuppetRef.spec(script))
                     .ask(new Puppet.Act(ctx -> ctx.pipeToSelf(
-                            other.askAsync(new Puppet.Compute(its -> 6 * 7)),
+                            other.askAsync(new Puppet.Compute(_ -> 6 * 7)),
                             (self, answer) -> script.note("got " + answer),
                             (self, failure) -> script.note("failed"))));
             sim.runUntilIdle();

@@ -213,7 +213,7 @@ class WatchTest {
 
     /** Blocks briefly, so that all other actors can become idle. */
     private static void wait(PuppetRef third) {
-        quietly(() -> third.ask(new Puppet.Defer((its, to) -> {}), Duration.ofMillis(1)));
+        quietly(() -> third.ask(new Puppet.Defer((_, to) -> {}), Duration.ofMillis(1)));
     }
 
     private static Puppet.Act failing() {

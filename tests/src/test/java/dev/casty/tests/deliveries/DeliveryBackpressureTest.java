@@ -45,7 +45,7 @@ class DeliveryBackpressureTest {
 
     /** Sends the order repeatedly, each time the previous one is acknowledged, and counts the accepted calls. */
     private static void keepCalling(CourierRef courier, Call order, AtomicInteger taken) {
-        var unused = courier.askAsync(order, NEVER).thenRun(() -> {
+        var _ = courier.askAsync(order, NEVER).thenRun(() -> {
             taken.addAndGet(order.count());
             keepCalling(courier, order, taken);
         });

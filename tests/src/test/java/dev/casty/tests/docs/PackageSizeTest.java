@@ -68,7 +68,7 @@ class PackageSizeTest {
             try (var files = Files.walk(root)) {
                 files.filter(each -> each.toString().endsWith(".java")).forEach(file -> {
                     var name = root.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
-                    packages.computeIfAbsent(name, any -> new ArrayList<>()).add(file);
+                    packages.computeIfAbsent(name, _ -> new ArrayList<>()).add(file);
                 });
             }
         }

@@ -38,7 +38,7 @@ final class Chronicle {
     }
 
     private List<String> states(String key) {
-        return states.computeIfAbsent(key, any -> new ArrayList<>(List.of("")));
+        return states.computeIfAbsent(key, _ -> new ArrayList<>(List.of("")));
     }
 
     /** Returns the last state that was written. */

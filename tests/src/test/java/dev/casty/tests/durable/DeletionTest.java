@@ -170,7 +170,7 @@ class DeletionTest extends DurableFixture {
         var puppet = system.actor("puppet", PuppetRef.spec(script));
         var sheet = sheet();
         var told = new CompletableFuture<String>();
-        puppet.ask(new Puppet.Act(ctx -> ctx.watch(sheet, new Puppet.Act(any -> told.complete("gone")))));
+        puppet.ask(new Puppet.Act(ctx -> ctx.watch(sheet, new Puppet.Act(_ -> told.complete("gone")))));
 
         sheet.ask(new Write("one"));
         sheet.ask(tear());

@@ -51,7 +51,7 @@ class LateReplyTest extends DurableFixture {
     private CompletableFuture<String> endOf(ActorRef ref) {
         var ended = new CompletableFuture<String>();
         system.actor("watcher", PuppetRef.spec(new Script()))
-                .ask(new Puppet.Act(ctx -> ctx.watch(ref, new Puppet.Act(any -> ended.complete("ended")))));
+                .ask(new Puppet.Act(ctx -> ctx.watch(ref, new Puppet.Act(_ -> ended.complete("ended")))));
         return ended;
     }
 

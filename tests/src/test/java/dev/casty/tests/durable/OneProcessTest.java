@@ -22,7 +22,7 @@ class OneProcessTest {
     public static void main(String[] arguments) {
         try {
             FileJournal.at(Path.of(arguments[0])).open().close();
-        } catch (JournalException e) {
+        } catch (JournalException _) {
             System.exit(REFUSED);
         }
     }

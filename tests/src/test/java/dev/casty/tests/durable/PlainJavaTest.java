@@ -298,7 +298,7 @@ class PlainJavaTest {
             final transient List<Integer> own;
 
             Editing() {
-                own = entries.computeIfAbsent("ada", any -> new ArrayList<>());
+                own = entries.computeIfAbsent("ada", _ -> new ArrayList<>());
                 entries.remove("draft");
             }
 

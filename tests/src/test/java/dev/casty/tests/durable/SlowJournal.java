@@ -125,7 +125,7 @@ final class SlowJournal implements Journal, OpenJournal {
 
     /** Writes the oldest held entry, or rejects it if its predecessor is missing. Returns false if none is held. */
     boolean write() {
-        return writeOrRefuse(take(any -> true));
+        return writeOrRefuse(take(_ -> true));
     }
 
     /** Like {@link #write()}, but only for entries with this key. */
@@ -153,7 +153,7 @@ final class SlowJournal implements Journal, OpenJournal {
 
     /** Rejects the oldest held entry. Returns false if none is held. */
     boolean refuseNext(String reason) {
-        return refuse(take(any -> true), reason);
+        return refuse(take(_ -> true), reason);
     }
 
     /** Rejects the newest held entry out of order, as a closing journal may do. */
@@ -167,7 +167,7 @@ final class SlowJournal implements Journal, OpenJournal {
 
     /** Rejects the oldest held entry because the disk is full. Returns false if none is held. */
     boolean refuseForSpace() {
-        return refuse(take(any -> true), new JournalFullException("no space left", null));
+        return refuse(take(_ -> true), new JournalFullException("no space left", null));
     }
 
     private static boolean refuse(@Nullable Append next, String reason) {
@@ -210,7 +210,7 @@ final class SlowJournal implements Journal, OpenJournal {
         if (append.sequence() != sequences.getOrDefault(append.key(), 0L) + 1) {
             return false;
         }
-        var entries = written.computeIfAbsent(append.key(), any -> new ArrayList<>());
+        var entries = written.computeIfAbsent(append.key(), _ -> new ArrayList<>());
         var entry = append.entry().get();
         if (entry.kind() != Entry.Kind.CHANGE) {
             entries.clear();

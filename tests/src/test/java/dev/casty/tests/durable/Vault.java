@@ -112,7 +112,7 @@ class Vault {
     String askOut(AskOut message) {
         text += message.mark;
         message.helper.ask(new Puppet.Defer((ctx, replyTo) ->
-                ctx.schedule(Duration.ofMillis(message.millis), new Puppet.Act(any -> replyTo.send("done")))));
+                ctx.schedule(Duration.ofMillis(message.millis), new Puppet.Act(_ -> replyTo.send("done")))));
         return text;
     }
 

@@ -128,7 +128,7 @@ final class VaultScenario {
         var key = "/" + name;
         int since = chronicle.stateCount(key);
         asks.put(reply, what + " of " + key);
-        var unused = reply.whenComplete((text, failure) -> {
+        var _ = reply.whenComplete((text, failure) -> {
             if (failure == null) {
                 note("answered");
                 chronicle.seen(text, key, since, "the reply to " + what);
@@ -163,7 +163,7 @@ final class VaultScenario {
         int since = chronicle.stateCount(key);
         var reply = vault.askAsync(new Vault.Delete(), LONG);
         asks.put(reply, "Delete of " + key);
-        var unused = reply.whenComplete((nothing, failure) -> {
+        var _ = reply.whenComplete((nothing, failure) -> {
             if (failure == null) {
                 note("deleted");
                 chronicle.seenDeleted(key, since);

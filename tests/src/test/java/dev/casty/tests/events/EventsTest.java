@@ -152,7 +152,7 @@ class EventsTest {
                 called.countDown();
                 try {
                     go.await();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

@@ -90,7 +90,7 @@ abstract class Declared implements RandomType {
         @Override
         public Object random(RandomGenerator random) {
             return components.all().stream()
-                    .filter(each -> random.nextInt(5) > 0)
+                    .filter(_ -> random.nextInt(5) > 0)
                     .collect(Collectors.toMap(each -> each, each -> each.kind().random(random)));
         }
 

@@ -31,7 +31,7 @@ class KeyedFailoverTest {
                     if (isKilled) {
                         cluster.kill(1);
                     } else {
-                        var unused = cluster.leaveAsync(1);
+                        var _ = cluster.leaveAsync(1);
                     }
                     for (int round = 0; round < 100; round++) {
                         tallies.forEach(each -> each.send(new Tally.Next()));

@@ -31,7 +31,7 @@ record Nodes(IntFunction<ActorSystem> systems, Consumer<Duration> clock, Runnabl
     private static Nodes of(Simulation simulation) {
         var starts = new Starts();
         simulation.provide(Starts.class, starts);
-        return new Nodes(any -> simulation.system(), simulation::advance, simulation::crash, starts);
+        return new Nodes(_ -> simulation.system(), simulation::advance, simulation::crash, starts);
     }
 
     private static Nodes of(ClusterSimulation cluster) {

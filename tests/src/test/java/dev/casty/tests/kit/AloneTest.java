@@ -27,7 +27,7 @@ class AloneTest {
     void sendsAndAsksAreRecorded() {
         var other = alone.ref("other", PuppetRef.class);
         alone.answer(Puppet.Ask.class, ask -> "yes");
-        var question = new Puppet.Ask(any -> {});
+        var question = new Puppet.Ask(_ -> {});
 
         ctx.self().send(NOTE);
         other.send(NOTE);

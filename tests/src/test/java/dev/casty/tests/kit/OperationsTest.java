@@ -117,7 +117,7 @@ class OperationsTest {
     void aPaymentIsMadeOnceAcrossACrash(Simulation sim) {
         var ada = sim.actor("ada", PurseRef.spec());
         ada.deposit(100, "4711");
-        var unused = ada.once("order-7").askAsync().pay(sim.actor("shop", PurseRef.spec()), 30);
+        var _ = ada.once("order-7").askAsync().pay(sim.actor("shop", PurseRef.spec()), 30);
         sim.runPartly();
 
         sim.crash();

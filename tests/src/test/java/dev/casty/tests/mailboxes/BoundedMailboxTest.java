@@ -263,8 +263,8 @@ class BoundedMailboxTest {
                     ctx.pipeToSelf(
                             CompletableFuture.completedFuture("piped"),
                             (self, text) -> script.note(text),
-                            (s, e) -> {});
-                    quietly(() -> other.ask(new Puppet.Defer((c, r) -> {}), SECOND));
+                            (s, _) -> {});
+                    quietly(() -> other.ask(new Puppet.Defer((_, _) -> {}), SECOND));
                 }));
                 sim.runUntilIdle();
                 quietly(() -> puppet.askAsync(new Puppet.Note("mail"), Duration.ofMillis(1)));
@@ -285,7 +285,7 @@ class BoundedMailboxTest {
             puppet.ask(new Puppet.Act(ctx -> ctx.tick(Duration.ofMillis(1), new Puppet.Note("tick"))));
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(
-                    ctx -> quietly(() -> other.ask(new Puppet.Defer((c, r) -> {}), Duration.ofMillis(500)))));
+                    ctx -> quietly(() -> other.ask(new Puppet.Defer((_, _) -> {}), Duration.ofMillis(500)))));
             sim.advance(Duration.ofMillis(10));
             for (int i = 0; i < 1000; i++) {
                 puppet.send(new Puppet.Note("m" + i));
@@ -349,7 +349,7 @@ class BoundedMailboxTest {
     private PuppetRef busy(Simulation sim, int capacity, WhenFull whenFull) {
         var other = sim.system().actor("helper", PuppetRef.spec(new Script()));
         var puppet = sim.system().actor("puppet", bounded(script, capacity, whenFull));
-        puppet.send(new Puppet.Act(ctx -> quietly(() -> other.ask(new Puppet.Defer((c, r) -> {}), SECOND))));
+        puppet.send(new Puppet.Act(ctx -> quietly(() -> other.ask(new Puppet.Defer((_, _) -> {}), SECOND))));
         sim.runUntilIdle();
         return puppet;
     }

@@ -43,7 +43,7 @@ class NamesTest {
             var refs = ConcurrentHashMap.newKeySet();
             var script = new Script();
             var threads = IntStream.range(0, 8)
-                    .mapToObj(i -> Thread.ofPlatform().start(() -> {
+                    .mapToObj(_ -> Thread.ofPlatform().start(() -> {
                         for (int n = 0; n < 200; n++) {
                             var ref = system.actor("n" + n, PuppetRef.spec(script));
                             refs.add(ref);
@@ -199,7 +199,7 @@ class NamesTest {
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
             script.onStop = ctx -> {
                 if (script.instances() == 1) {
-                    quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));
+                    quietly(() -> third.ask(new Puppet.Defer((_, _) -> {}), SECOND));
                     script.note("first has ended");
                 }
             };

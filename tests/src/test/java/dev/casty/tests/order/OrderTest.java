@@ -89,7 +89,7 @@ class OrderTest {
                     senders.get(s).send(new Puppet.Act(ctx -> {
                         for (int n = 1; n <= 20; n++) {
                             int number = first + n;
-                            var message = new Puppet.Act(its -> state.take(sender, number));
+                            var message = new Puppet.Act(_ -> state.take(sender, number));
                             if (n == 10) {
                                 puppet.ask(message);
                             } else {
@@ -117,7 +117,7 @@ class OrderTest {
                     sim.system().actor("s" + s, PuppetRef.spec(new Script())).send(new Puppet.Act(ctx -> {
                         for (int i = 1; i <= 15; i++) {
                             int number = i;
-                            var message = new Puppet.Act(its -> state.take(sender, number));
+                            var message = new Puppet.Act(_ -> state.take(sender, number));
                             if (i % 5 == 0) {
                                 puppet.ask(message);
                             } else {

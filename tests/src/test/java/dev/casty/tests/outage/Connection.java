@@ -12,7 +12,7 @@ final class Connection {
     record Ping() {}
 
     Connection(int number, @Provided Bank bank) {
-        var unused = bank.charge("connection " + number);
+        var _ = bank.charge("connection " + number);
     }
 
     @On

@@ -194,7 +194,7 @@ class RefsInStateTest {
             var parent = sim.system().actor("parent", PuppetRef.spec(new Script()));
 
             parent.ask(new Puppet.Act(ctx -> {
-                friend.ask(new Puppet.Act(any -> known.send(new Puppet.Note("early"))));
+                friend.ask(new Puppet.Act(_ -> known.send(new Puppet.Note("early"))));
                 ctx.actor("child", child);
                 known.ask(new Puppet.Note("hello"));
             }));
@@ -237,7 +237,7 @@ class RefsInStateTest {
             sim.runUntilIdle();
             var nobody = sim.system().actor(PuppetRef.spec(new Script()));
             script.onStart =
-                    ctx -> quietly(() -> nobody.ask(new Puppet.Defer((any, replyTo) -> {}), Duration.ofMinutes(1)));
+                    ctx -> quietly(() -> nobody.ask(new Puppet.Defer((_, replyTo) -> {}), Duration.ofMinutes(1)));
             var parent = sim.system().actor("parent", PuppetRef.spec(parentsScript));
             for (var note : List.of("one", "two", "three")) {
                 known.send(new Puppet.Note(note));
@@ -259,7 +259,7 @@ class RefsInStateTest {
             var known = fromAState(sim.system(), child);
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
 
-            parent.ask(new Puppet.Act(ctx -> other.ask(new Puppet.Act(any -> known.ask(new Puppet.Note("hello"))))));
+            parent.ask(new Puppet.Act(ctx -> other.ask(new Puppet.Act(_ -> known.ask(new Puppet.Note("hello"))))));
         });
     }
 
@@ -375,7 +375,7 @@ class RefsInStateTest {
     void aStoredReplyToDoesNotOutliveItsSystem() {
         try (var system = system()) {
             var contacts = system.actor("contacts", ContactsRef.spec());
-            var unused = contacts.askAsync(new Contacts.Wait());
+            var _ = contacts.askAsync(new Contacts.Wait());
             contacts.ask(new Contacts.Tell(""));
         }
         try (var system = system()) {

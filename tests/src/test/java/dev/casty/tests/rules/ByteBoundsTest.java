@@ -17,8 +17,7 @@ class ByteBoundsTest {
     private static void deliver(Deployment app, TellerRef to, int count) {
         app.script.run(
                 app.teller("shop"),
-                ctx -> IntStream.range(0, count)
-                        .forEach(any -> ctx.deliverTo(to).send(new Teller.Limited(MEBIBYTE))));
+                ctx -> IntStream.range(0, count).forEach(_ -> ctx.deliverTo(to).send(new Teller.Limited(MEBIBYTE))));
     }
 
     @Test

@@ -68,7 +68,7 @@ class ExistingReceiverTest {
 
             pay(app, "ada", 100);
             var operations = app.nodes().getFirst().inspector().operations();
-            var unused = operations.repair(RepairAction.RESEND, EffectFilter.all());
+            var _ = operations.repair(RepairAction.RESEND, EffectFilter.all());
             app.advance(ofSeconds(30));
 
             assertThat(pay(app, "ada", 0)).isEqualTo(120);

@@ -70,7 +70,7 @@ class NeverGivenUpTest {
 
             town(app, "rome").ask(new Listener.Open(), ofMinutes(1));
             var operations = app.nodes().getFirst().inspector().operations();
-            var unused = operations.repair(RepairAction.RESEND, EffectFilter.all());
+            var _ = operations.repair(RepairAction.RESEND, EffectFilter.all());
             app.advance(ofSeconds(30));
 
             assertThat(heardIn(app, "rome")).containsExactly("first");
@@ -168,8 +168,7 @@ class NeverGivenUpTest {
             app.advance(ofMinutes(1));
 
             var operations = simulation.system().inspector().operations();
-            var unused =
-                    operations.repair(RepairAction.DROP, EffectFilter.all().withStatus(EffectReport.Status.FAILING));
+            var _ = operations.repair(RepairAction.DROP, EffectFilter.all().withStatus(EffectReport.Status.FAILING));
             app.advance(ofMinutes(1));
 
             assertThat(app.notesOf("hotel")).containsExactly("next");

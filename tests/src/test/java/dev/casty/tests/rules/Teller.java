@@ -121,7 +121,7 @@ final class Teller implements Mergeable<Teller> {
     }
 
     private void react(String text, TellerContext ctx) {
-        script.reactions.getOrDefault(text, any -> {}).accept(ctx);
+        script.reactions.getOrDefault(text, _ -> {}).accept(ctx);
     }
 
     static List<String> notesOf(TellerRef teller) {

@@ -61,7 +61,7 @@ class SeedsTest {
         var ledger = new Ledger();
         var system = simulation.system();
         system.events().subscribe(SystemEvent.DeadLetter.class, letter -> {
-            if (letter.message() instanceof Laborer.Work(var key, var kind)) {
+            if (letter.message() instanceof Laborer.Work(var key, var _)) {
                 ledger.dead(key);
             }
         });

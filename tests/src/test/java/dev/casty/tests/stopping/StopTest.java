@@ -226,7 +226,7 @@ class StopTest {
             var script = new Script();
             var its = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
-            its.onStop = ctx -> quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));
+            its.onStop = ctx -> quietly(() -> third.ask(new Puppet.Defer((_, _) -> {}), SECOND));
             script.onStart = ctx -> ctx.actor("child", PuppetRef.spec(its));
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             sim.runUntilIdle();
@@ -245,7 +245,7 @@ class StopTest {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
-            script.onStart = ctx -> quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));
+            script.onStart = ctx -> quietly(() -> third.ask(new Puppet.Defer((_, _) -> {}), SECOND));
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(new Puppet.Note("never"));
             sim.advance(Duration.ofMillis(500));
@@ -350,7 +350,7 @@ class StopTest {
             var other = sim.system().actor("other", PuppetRef.spec(new Script()));
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.send(new Puppet.Act(ctx -> {
-                var thrown = catchThrowable(() -> other.ask(new Puppet.Defer((c, r) -> {}), Duration.ofHours(1)));
+                var thrown = catchThrowable(() -> other.ask(new Puppet.Defer((_, _) -> {}), Duration.ofHours(1)));
                 script.note(thrown.getClass().getSimpleName());
             }));
             sim.runUntilIdle();
@@ -368,7 +368,7 @@ class StopTest {
                 // The child keeps running until its parent stops.
                 var child = ctx.actor("child", PuppetRef.spec(new Script()));
                 for (int i = 0; i < 10; i++) {
-                    quietly(() -> child.ask(new Puppet.Defer((c, r) -> {}), Duration.ofHours(1)));
+                    quietly(() -> child.ask(new Puppet.Defer((_, _) -> {}), Duration.ofHours(1)));
                     Thread.interrupted();
                 }
             }));
@@ -409,7 +409,7 @@ class StopTest {
         Simulations.forEachSeed(sim -> {
             var script = new Script();
             var third = sim.system().actor("third", PuppetRef.spec(new Script()));
-            script.onStop = ctx -> quietly(() -> third.ask(new Puppet.Defer((c, r) -> {}), SECOND));
+            script.onStop = ctx -> quietly(() -> third.ask(new Puppet.Defer((_, _) -> {}), SECOND));
             var puppet = sim.system().actor("puppet", PuppetRef.spec(script));
             puppet.ask(new Puppet.Act(ctx -> ctx.system().close()));
             sim.system().close();

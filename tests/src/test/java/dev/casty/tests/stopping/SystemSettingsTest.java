@@ -53,7 +53,7 @@ class SystemSettingsTest {
                 try {
                     Thread.sleep(Duration.ofSeconds(9)); // the default timeout would let this finish
                     interrupted.complete(false);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     interrupted.complete(true);
                 }
             }));

@@ -78,7 +78,7 @@ class ChatRoomTest {
         var acknowledged = new CopyOnWriteArrayList<String>();
         for (int line = 0; line < 40; line++) {
             var text = "line " + line;
-            var unused = lobby(nodes.get(random.nextInt(Nodes.COUNT)))
+            var _ = lobby(nodes.get(random.nextInt(Nodes.COUNT)))
                     .askAsync(new Room.Say(text))
                     .thenRun(() -> acknowledged.add(text));
             nodes.advance(Duration.ofMillis(random.nextInt(4)));

@@ -180,7 +180,7 @@ class EmittingTest {
     @Test
     void aStashedRequestEmitsWhenItIsHandled() {
         run(Storage.FILE, (nodes, history) -> {
-            var unused = diary(nodes).once("first").askAsync(new Diary.WriteWhenOpen("a"));
+            var _ = diary(nodes).once("first").askAsync(new Diary.WriteWhenOpen("a"));
             nodes.advance(Duration.ofMillis(100));
             diary(nodes).ask(new Diary.Open());
 

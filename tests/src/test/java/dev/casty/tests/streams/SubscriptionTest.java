@@ -79,7 +79,7 @@ class SubscriptionTest {
     void aSubscriberGetsNoMoreThanItRequestsAndNeedsNoDemandForTheEnd() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var topic = topicWith(simulation, "a", "b", "c");
-            var reader = new Recorder(topic, any -> {}).request(2);
+            var reader = new Recorder(topic, _ -> {}).request(2);
             topic.send(new Topic.PublishAndDelete(List.of()));
             simulation.advance(Duration.ofSeconds(1));
             assertThat(reader.events).containsExactly("a", "b");
@@ -96,8 +96,8 @@ class SubscriptionTest {
     void aSlowSubscriberFailsAloneAndSkipsNothing() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var topic = topicWith(simulation, "a");
-            var slow = new Recorder(topic, any -> {}).request(1);
-            var fast = new Recorder(topic, any -> {}).request(Long.MAX_VALUE).request(Long.MAX_VALUE);
+            var slow = new Recorder(topic, _ -> {}).request(1);
+            var fast = new Recorder(topic, _ -> {}).request(Long.MAX_VALUE).request(Long.MAX_VALUE);
             for (int round = 0; round < 3; round++) {
                 simulation.advance(Duration.ofSeconds(1));
                 topic.ask(new Topic.Publish(Collections.nCopies(Topic.KEEP / 2, "b")));
@@ -115,7 +115,7 @@ class SubscriptionTest {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var topic = topicWith(simulation, "a", "b");
             var canceling = new Recorder(topic, Flow.Subscription::cancel).request(5);
-            var throwing = new Recorder(topic, any -> {
+            var throwing = new Recorder(topic, _ -> {
                         throw new IllegalStateException("broken");
                     })
                     .request(5);
@@ -134,7 +134,7 @@ class SubscriptionTest {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var topic = topicWith(simulation, "a");
 
-            assertThat(simulation.await(new Recorder(topic, any -> {}).request(0).end))
+            assertThat(simulation.await(new Recorder(topic, _ -> {}).request(0).end))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThatNullPointerException()
                     .isThrownBy(() -> topic.events(START).subscribe(null));
@@ -150,7 +150,7 @@ class SubscriptionTest {
     private static long stepsForOneEvent(int readers) {
         try (var simulation = Simulation.seeded(1, new MemoryJournal())) {
             var topic = topicWith(simulation, "a");
-            var all = Stream.generate(() -> new Recorder(topic, any -> {}).request(2))
+            var all = Stream.generate(() -> new Recorder(topic, _ -> {}).request(2))
                     .limit(readers)
                     .toList();
             simulation.advance(Duration.ofMillis(100));
@@ -167,7 +167,7 @@ class SubscriptionTest {
         var release = new CompletableFuture<Boolean>();
         try (var system = ActorSystem.builder().journal(FileJournal.at(folder)).build()) {
             var topic = TopicRef.of(system, "news");
-            var blocked = new Recorder(topic, any -> release.join()).request(Long.MAX_VALUE);
+            var blocked = new Recorder(topic, _ -> release.join()).request(Long.MAX_VALUE);
             var others = Stream.generate(() -> new Recorder(topic, each -> each.request(1)).request(1))
                     .limit(100)
                     .toList();
@@ -188,11 +188,11 @@ class SubscriptionTest {
     void closingTheSystemFailsItsStreams(@TempDir Path folder) {
         var system = ActorSystem.builder().journal(FileJournal.at(folder)).build();
         var topic = TopicRef.of(system, "news");
-        var waiting = new Recorder(topic, any -> {}).request(1);
+        var waiting = new Recorder(topic, _ -> {}).request(1);
 
         system.close();
 
         assertThat(waiting.end.join()).isInstanceOf(ActorStoppedException.class);
-        assertThat(new Recorder(topic, any -> {}).end.join()).isInstanceOf(ActorStoppedException.class);
+        assertThat(new Recorder(topic, _ -> {}).end.join()).isInstanceOf(ActorStoppedException.class);
     }
 }

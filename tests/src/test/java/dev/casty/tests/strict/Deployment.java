@@ -88,7 +88,7 @@ record Deployment(
         var listed = operations.effects(filter, "", Operations.MAX_LIMIT).toCompletableFuture();
         advance(Duration.ofSeconds(2));
         var effects = listed.resultNow().effects();
-        var unused = operations.repair(action, filter);
+        var _ = operations.repair(action, filter);
         advance(Duration.ofSeconds(2));
         return effects.size();
     }

@@ -228,7 +228,7 @@ class ObservedSagaTest {
             on.script().start = ctx -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
             on.script().step = (ctx, id) -> ctx.call(AccountRef.of(ctx, "ada"), new Change(-50));
             on.script().undo = (ctx, id) ->
-                    IntStream.range(0, refunds).forEach(each -> ctx.call(AccountRef.of(ctx, "ada"), new Change(50)));
+                    IntStream.range(0, refunds).forEach(_ -> ctx.call(AccountRef.of(ctx, "ada"), new Change(50)));
             on.script().last = ctx -> ctx.call(AccountRef.of(ctx, "closed"), new Change(50));
 
             assertThat(run(on).phase()).isEqualTo(Phase.UNDONE);

@@ -91,7 +91,7 @@ class OverloadTest {
         Deployment.alone(on -> {
             var system = on.system();
             var stand = hot(system);
-            IntStream.range(0, 50).forEach(any -> stand.send(new Stand.Sell()));
+            IntStream.range(0, 50).forEach(_ -> stand.send(new Stand.Sell()));
 
             var all = offer(
                     on,

@@ -49,7 +49,7 @@ class RepeatableTurnTest {
                         .ask(new GetBalance());
             }
             case CHAINED_ASK -> {
-                var unused = ada.askAsync(new GetBalance()).thenCompose(balance -> ada.askAsync(new Change(100)));
+                var _ = ada.askAsync(new GetBalance()).thenCompose(balance -> ada.askAsync(new Change(100)));
                 ada.ask(new GetBalance());
                 throw new IllegalStateException("fails later");
             }

@@ -65,7 +65,7 @@ final class Script {
     static void ignoringFailure(Runnable code) {
         try {
             code.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // as a careless handler does
         }
     }

@@ -43,7 +43,7 @@ class ContextTest {
                 (trail, ctx) -> {
                     var other = ctx.actor("other", PuppetRef.spec(new Script()));
                     other.send(noting(trail, script));
-                    var reply = other.ask(new Puppet.Compute(any -> trail.bound()));
+                    var reply = other.ask(new Puppet.Compute(_ -> trail.bound()));
                     script.note("asked " + reply);
                     script.note("still " + trail.bound());
                 },
@@ -60,7 +60,7 @@ class ContextTest {
                 (trail, ctx) -> {
                     var other = ctx.actor("other", PuppetRef.spec(new Script()));
                     ctx.pipeToSelf(
-                            other.askAsync(new Puppet.Compute(any -> trail.bound())),
+                            other.askAsync(new Puppet.Compute(_ -> trail.bound())),
                             (self, reply) -> script.note(reply + " then " + trail.bound()),
                             (self, failure) -> script.note(failure.toString()));
                 },

@@ -91,7 +91,7 @@ class EffectTracesTest {
     void aLaterRefusalGetsAFailedChildSpan() {
         traced(tracing, system -> {
             var vendor = VendorRef.of(system, "ada");
-            var unused = vendor.askAsync(new Vendor.Quote(Vendor.Answer.LATER));
+            var _ = vendor.askAsync(new Vendor.Quote(Vendor.Answer.LATER));
             vendor.ask(new Vendor.RefuseAll());
         });
 

@@ -65,7 +65,7 @@ class ListenerTest {
             sim.system().listen(notes);
             var puppet = sim.system().actor("puppet", PuppetRef.spec(new Script()));
             puppet.send(new Puppet.Act(
-                    ctx -> ctx.system().actor(PuppetRef.spec(new Script())).ask(new Puppet.Act(any -> {}))));
+                    ctx -> ctx.system().actor(PuppetRef.spec(new Script())).ask(new Puppet.Act(_ -> {}))));
             sim.runUntilIdle();
             assertThat(notes.all)
                     .contains("started /puppet Puppet", "sent Puppet.Act", "ASK waited 0 handled 0", "answered after 0")

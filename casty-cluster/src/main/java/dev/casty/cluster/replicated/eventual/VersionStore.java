@@ -156,7 +156,7 @@ public final class VersionStore {
 
     private LocalReplica add(String key, LocalReplica replica) {
         keysByShard
-                .computeIfAbsent(ShardedName.parse(key).shard(), any -> new TreeSet<>())
+                .computeIfAbsent(ShardedName.parse(key).shard(), _ -> new TreeSet<>())
                 .add(key);
         replicas.put(key, replica);
         return replica;
@@ -232,7 +232,7 @@ public final class VersionStore {
 
     /** Reads the sequence number, which is unknown after a failed write, and then writes the newer in-memory state. */
     private void retry(String key, LocalReplica replica) {
-        var unused = journal.readAsync(PREFIX + key)
+        var _ = journal.readAsync(PREFIX + key)
                 .whenComplete((stored, failure) -> loop.execute(() -> {
                     if (stored != null) {
                         replica.sequenceUnknown = false;
@@ -245,7 +245,7 @@ public final class VersionStore {
     /** Deletes a replica that this node no longer needs to hold. */
     void drop(String key) {
         var replica = replicas.remove(key);
-        keysByShard.computeIfPresent(ShardedName.parse(key).shard(), (any, keys) -> {
+        keysByShard.computeIfPresent(ShardedName.parse(key).shard(), (_, keys) -> {
             keys.remove(key);
             return keys.isEmpty() ? null : keys;
         });

@@ -61,7 +61,7 @@ public final class GenerationJournal extends ForwardingJournal implements StoreG
     /** Keeps the generation after a failed write, so that a node with a full disk can still serve reads. */
     private void resyncSequence(LongConsumer callback) {
         dirty = true;
-        var unused = journal.readAsync(KEY)
+        var _ = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     sequence = stored == null ? sequence : stored.sequence();
                     callback.accept(generation);

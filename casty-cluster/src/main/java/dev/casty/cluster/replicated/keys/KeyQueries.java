@@ -50,7 +50,7 @@ public final class KeyQueries {
     private void attempt(KeyQuery query, CompletableFuture<KeyPage> result, long deadline) {
         var loop = context.loop();
         var attempt = new CompletableFuture<KeyResponse>();
-        var unused = attempt.thenAccept(response -> {
+        var _ = attempt.thenAccept(response -> {
             if (response instanceof KeyResponse.Found(var page)) {
                 result.complete(page);
             } else if (loop.nanoTime() - deadline < 0) {
@@ -86,12 +86,12 @@ public final class KeyQueries {
             return;
         }
         var request = context.links().requests().send(peer, RequestKind.KEYS, query::write, KeyResponse::read);
-        var unused = request.handle((response, failure) -> attempt.complete(
+        var _ = request.handle((response, failure) -> attempt.complete(
                 failure == null
                         ? response
                         : new KeyResponse.RetryLater(
                                 "its owner " + peer.address() + " has not answered: " + failure.getMessage())));
-        unused = attempt.thenApply(any -> request.cancel(false));
+        var _ = attempt.thenApply(_ -> request.cancel(false));
     }
 
     private void answer(KeyQuery query, Consumer<KeyResponse> respond) {

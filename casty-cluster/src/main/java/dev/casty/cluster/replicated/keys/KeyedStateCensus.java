@@ -85,8 +85,8 @@ public record KeyedStateCensus(
             done.accept(totals);
             return;
         }
-        var unused = CompletableFuture.allOf(estimates.toArray(CompletableFuture[]::new))
-                .whenComplete((any, failure) -> loop.execute(() -> countNext(shards, classes, totals, done)));
+        var _ = CompletableFuture.allOf(estimates.toArray(CompletableFuture[]::new))
+                .whenComplete((_, failure) -> loop.execute(() -> countNext(shards, classes, totals, done)));
     }
 
     private List<ShardedName> namesOf(KeyType<?> key, Shard shard) {

@@ -34,7 +34,7 @@ record ScopeProblem(String text, boolean makesUnready) {
         var totals = new HashMap<>(states);
         var nodes = new TreeMap<String, Set<String>>();
         peers.forEach((peer, announced) -> {
-            nodes.computeIfAbsent(announced.scope().scopeText(), any -> new TreeSet<>())
+            nodes.computeIfAbsent(announced.scope().scopeText(), _ -> new TreeSet<>())
                     .add(String.valueOf(peer.address()));
             if (announced.states() != null) {
                 announced.states().forEach((scope, count) -> totals.merge(scope, count, Long::sum));

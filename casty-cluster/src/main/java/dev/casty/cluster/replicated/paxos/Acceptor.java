@@ -128,8 +128,8 @@ public final class Acceptor {
             case ReadValue(var name, var ballot) -> read(name, ballot, proposer);
             case ListNames listNames when voting -> proposer.accept(names(listNames));
             case Proposal proposal when voting -> vote(proposal, proposer);
-            case ListNames any -> {}
-            case Proposal any -> {}
+            case ListNames _ -> {}
+            case Proposal _ -> {}
         }
     }
 
@@ -161,7 +161,7 @@ public final class Acceptor {
         if (slots.size() >= MAX_REGISTERS && !slots.containsKey(request.name())) {
             return;
         }
-        var slot = slots.computeIfAbsent(request.name(), any -> new Slot());
+        var slot = slots.computeIfAbsent(request.name(), _ -> new Slot());
         if (slot.writeFailed || slot.waiting.size() >= MAX_WAITING) {
             return;
         }
@@ -215,7 +215,7 @@ public final class Acceptor {
         slot.writing = null;
         slot.waiting.clear();
         slot.writeFailed = true;
-        var unused = journal.readAsync(PREFIX + name)
+        var _ = journal.readAsync(PREFIX + name)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         slot.recordCount = stored.sequence();

@@ -44,15 +44,15 @@ public final class PaxosCodec {
 
     public static void write(ByteBuf out, PaxosMessage message) {
         int kind = switch (message) {
-            case Prepare any -> PREPARE;
-            case Accept any -> ACCEPT;
-            case Promise any -> PROMISE;
-            case Accepted any -> ACCEPTED;
-            case Rejected any -> REJECTED;
-            case ListNames any -> LIST_NAMES;
-            case Names any -> NAMES;
-            case ReadValue any -> READ_VALUE;
-            case ReadResult any -> READ_RESULT;
+            case Prepare _ -> PREPARE;
+            case Accept _ -> ACCEPT;
+            case Promise _ -> PROMISE;
+            case Accepted _ -> ACCEPTED;
+            case Rejected _ -> REJECTED;
+            case ListNames _ -> LIST_NAMES;
+            case Names _ -> NAMES;
+            case ReadValue _ -> READ_VALUE;
+            case ReadResult _ -> READ_RESULT;
         };
         writeString(out.writeByte(kind), message.name());
         writeBallot(out, message.ballot());
@@ -71,10 +71,10 @@ public final class PaxosCodec {
                 writeRegister(out, result.register());
                 writeBallot(out, result.accepted());
             }
-            case ReadValue any -> {}
-            case ListNames any -> {}
-            case Prepare any -> {}
-            case Accepted any -> {}
+            case ReadValue _ -> {}
+            case ListNames _ -> {}
+            case Prepare _ -> {}
+            case Accepted _ -> {}
         }
     }
 

@@ -224,7 +224,7 @@ public final class Proposer implements Authority {
 
     private CompletableFuture<Register> start(Operation operation) {
         loop.execute(() -> {
-            var queue = waiting.computeIfAbsent(operation.name, any -> new ArrayDeque<>());
+            var queue = waiting.computeIfAbsent(operation.name, _ -> new ArrayDeque<>());
             queue.add(operation);
             if (queue.size() == 1) {
                 startAttempt(operation);
@@ -334,8 +334,8 @@ public final class Proposer implements Authority {
             switch (quorumRead.onResponse(voter, result)) {
                 case QuorumRead.Decided(var register) -> complete(operation, register);
                 // The round in progress may be about to finish.
-                case QuorumRead.Undecided any -> backOff(operation);
-                case QuorumRead.Incomplete any -> {}
+                case QuorumRead.Undecided _ -> backOff(operation);
+                case QuorumRead.Incomplete _ -> {}
             }
         }
     }
@@ -347,7 +347,7 @@ public final class Proposer implements Authority {
                     onQuorumPromised(operation, round);
                 }
             }
-            case Accepted any -> {
+            case Accepted _ -> {
                 var proposed = round.proposed();
                 if (round.onAccepted(voter) && proposed != null) {
                     cacheDecision(operation.name, new Decision(config, round.ballot(), proposed.version()));
@@ -355,9 +355,9 @@ public final class Proposer implements Authority {
                 }
             }
             // The round may still succeed; otherwise it is retried soon.
-            case Rejected any -> backOff(operation);
-            case Names any -> {}
-            case ReadResult any -> {}
+            case Rejected _ -> backOff(operation);
+            case Names _ -> {}
+            case ReadResult _ -> {}
         }
     }
 

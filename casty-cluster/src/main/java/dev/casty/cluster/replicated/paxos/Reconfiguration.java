@@ -170,7 +170,7 @@ public final class Reconfiguration {
         if (!next.isSuccessorOf(current)) {
             throw new IllegalArgumentException(next + " must differ from " + current + " by exactly one voter");
         }
-        var quorumCheck = newScan(next, current, done, none -> commit(version, next, done));
+        var quorumCheck = newScan(next, current, done, _ -> commit(version, next, done));
         quorumCheck.checkQuorum(timeoutNanos);
     }
 
@@ -220,7 +220,7 @@ public final class Reconfiguration {
     }
 
     private void onSuccess(CompletableFuture<Register> result, Consumer<Boolean> done, Consumer<Register> next) {
-        var unused = result.whenComplete((register, failure) -> loop.execute(() -> {
+        var _ = result.whenComplete((register, failure) -> loop.execute(() -> {
             if (register == null) {
                 done.accept(false);
             } else {
@@ -255,7 +255,7 @@ public final class Reconfiguration {
         void readMore() {
             while (!failed && inFlight < MAX_CONCURRENT_READS && remaining.hasNext()) {
                 inFlight++;
-                var unused = proposer.readWithRound(remaining.next())
+                var _ = proposer.readWithRound(remaining.next())
                         .whenComplete((register, failure) -> loop.execute(() -> read(register != null)));
             }
             if (inFlight == 0) {

@@ -47,7 +47,7 @@ final class RoundLimiter {
         while (running < window && !queue.isEmpty()) {
             running++;
             long startNanos = loop.nanoTime();
-            var unused = queue.remove()
+            var _ = queue.remove()
                     .start()
                     .get()
                     .whenComplete((result, failure) -> loop.execute(() -> onDone(startNanos, failure == null)));

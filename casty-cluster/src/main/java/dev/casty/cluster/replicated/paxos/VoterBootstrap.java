@@ -275,7 +275,7 @@ public final class VoterBootstrap {
 
     /** Reads the record count back after a failed write, and retries. Gives up if the journal can't be read either. */
     private void retryWrite(List<Long> agreed, boolean isCommitted) {
-        var unused = journal.readAsync(KEY)
+        var _ = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> loop.execute(() -> {
                     if (stored != null && !stopped) {
                         recordCount = stored.sequence();

@@ -102,7 +102,7 @@ public final class VoterConfigStore {
 
     /** Reads the record count back after a failed write. If that fails too, writing stays disabled. */
     private void recoverRecordCount() {
-        var unused = journal.readAsync(KEY)
+        var _ = journal.readAsync(KEY)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         recordCount = stored.sequence();

@@ -43,7 +43,7 @@ final class ByteWindows {
     }
 
     void charge(long store, long bytes) {
-        windows.computeIfAbsent(store, any -> new Window()).bytes += bytes;
+        windows.computeIfAbsent(store, _ -> new Window()).bytes += bytes;
     }
 
     void release(long store, long bytes) {

@@ -260,7 +260,7 @@ public final class QuorumPrimary implements ShardPrimary {
                     stream.startRound(now);
                 }
             }
-            case StaleEpoch any -> {}
+            case StaleEpoch _ -> {}
         }
     }
 

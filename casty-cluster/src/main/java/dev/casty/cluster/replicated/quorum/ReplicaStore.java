@@ -119,7 +119,7 @@ public final class ReplicaStore {
     }
 
     private ShardState shardState(Shard shard) {
-        return shards.computeIfAbsent(shard, any -> new ShardState());
+        return shards.computeIfAbsent(shard, _ -> new ShardState());
     }
 
     /** Returns the keys of a shard, without creating its state. */
@@ -186,7 +186,7 @@ public final class ReplicaStore {
 
     private void reread(Shard shard, ShardState shardState) {
         shardState.rereading++;
-        var unused = journal.readAsync(EPOCH_PREFIX + shard)
+        var _ = journal.readAsync(EPOCH_PREFIX + shard)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored != null) {
                         shardState.epochRecords = stored.sequence();
@@ -246,7 +246,7 @@ public final class ReplicaStore {
     void read(String key, Consumer<ReplicaState> reader, Runnable onFailure) {
         long bytes = bytes(ShardedName.parse(key).shard(), key);
         bytesBeingRead += bytes;
-        var unused = journal.readAsync(STATE_PREFIX + key)
+        var _ = journal.readAsync(STATE_PREFIX + key)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     bytesBeingRead -= bytes;
                     if (stored == null) {
@@ -282,7 +282,7 @@ public final class ReplicaStore {
         write(shard, key, ReplicaRecord.chunk(ReplicaHead.NONE, true, true, List.of()), written);
         shardState(shard)
                 .keys
-                .computeIfPresent(key, (any, keyState) -> keyState.head.equals(ReplicaHead.NONE) ? null : keyState);
+                .computeIfPresent(key, (_, keyState) -> keyState.head.equals(ReplicaHead.NONE) ? null : keyState);
     }
 
     /** Removes the keys of a shard that other stores replicate now. The promised epoch stays. */
@@ -292,7 +292,7 @@ public final class ReplicaStore {
 
     private void write(Shard shard, String key, ReplicaRecord record, WriteCallback written) {
         var shardState = shardState(shard);
-        var keyState = shardState.keys.computeIfAbsent(key, any -> new KeyState());
+        var keyState = shardState.keys.computeIfAbsent(key, _ -> new KeyState());
         if (keyState.rereading) {
             written.done(false);
             return;
@@ -305,7 +305,7 @@ public final class ReplicaStore {
         keyState.bytes = payload.length + (record.kind() == Entry.Kind.CHANGE ? keyState.bytes : 0);
         journal.append(STATE_PREFIX + key, ++keyState.records, record.kind(), payload, onLoop(durable -> {
             if (!durable) {
-                reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
+                reread(shardState, key, shardState.keys.computeIfAbsent(key, _ -> keyState));
             }
             written.done(durable);
         }));
@@ -327,7 +327,7 @@ public final class ReplicaStore {
         }
         keyState.rereading = true;
         shardState.rereading++;
-        var unused = journal.readAsync(STATE_PREFIX + key)
+        var _ = journal.readAsync(STATE_PREFIX + key)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     // If the journal can't be read, the key keeps rejecting writes.
                     if (stored != null) {

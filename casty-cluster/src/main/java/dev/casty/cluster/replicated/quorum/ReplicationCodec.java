@@ -79,16 +79,16 @@ public final class ReplicationCodec {
 
     private static int kindOf(ReplicationMessage message) {
         return switch (message) {
-            case StartRound any -> START_ROUND;
-            case Fetch any -> FETCH;
-            case Install any -> INSTALL;
-            case Drop any -> DROP;
-            case Append any -> APPEND;
-            case Heads any -> HEADS;
-            case Fetched any -> FETCHED;
-            case Ack any -> ACK;
-            case RoundFailed any -> ROUND_FAILED;
-            case StaleEpoch any -> STALE_EPOCH;
+            case StartRound _ -> START_ROUND;
+            case Fetch _ -> FETCH;
+            case Install _ -> INSTALL;
+            case Drop _ -> DROP;
+            case Append _ -> APPEND;
+            case Heads _ -> HEADS;
+            case Fetched _ -> FETCHED;
+            case Ack _ -> ACK;
+            case RoundFailed _ -> ROUND_FAILED;
+            case StaleEpoch _ -> STALE_EPOCH;
         };
     }
 

@@ -32,7 +32,7 @@ final class Applicants {
         if (isNew && waiting.size() >= MAX_PEERS) {
             return false;
         }
-        var frames = waiting.computeIfAbsent(from, any -> new Applicant(nowNanos, new ArrayList<>()))
+        var frames = waiting.computeIfAbsent(from, _ -> new Applicant(nowNanos, new ArrayList<>()))
                 .frames();
         if (frames.size() < MAX_FRAMES_PER_PEER && bytes + frame.readableBytes() <= MAX_BYTES) {
             bytes += frame.readableBytes();

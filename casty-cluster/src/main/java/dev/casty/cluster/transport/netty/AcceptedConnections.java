@@ -31,7 +31,7 @@ final class AcceptedConnections {
         }
         open.merge(host, 1, Integer::sum);
         channel.closeFuture()
-                .addListener(closed -> open.computeIfPresent(host, (any, count) -> count > 1 ? count - 1 : null));
+                .addListener(closed -> open.computeIfPresent(host, (_, count) -> count > 1 ? count - 1 : null));
         return true;
     }
 

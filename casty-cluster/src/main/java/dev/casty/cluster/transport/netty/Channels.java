@@ -25,11 +25,11 @@ final class Channels {
 
     /** Writes without a future. A failure surfaces in the channel's pipeline. */
     static void write(Channel channel, ByteBuf bytes) {
-        var unused = channel.write(bytes, channel.voidPromise());
+        var _ = channel.write(bytes, channel.voidPromise());
     }
 
     /** Closes without waiting for the result. */
     static void close(Channel channel) {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 }

@@ -27,7 +27,7 @@ final class HostLookup {
     static List<InetAddress> addressesOf(String host) {
         var families = new LinkedHashMap<Class<?>, List<InetAddress>>();
         for (var each : lookUp(host)) {
-            families.computeIfAbsent(each.getClass(), any -> new ArrayList<>()).add(each);
+            families.computeIfAbsent(each.getClass(), _ -> new ArrayList<>()).add(each);
         }
         families.values().forEach(Collections::shuffle);
         return families.values().stream().flatMap(List::stream).toList();
@@ -37,7 +37,7 @@ final class HostLookup {
         try {
             return List.of(InetAddress.getAllByName(
                     flipCase(host, ThreadLocalRandom.current().nextInt())));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return lookUpVerbatim(host);
         }
     }
@@ -46,7 +46,7 @@ final class HostLookup {
     private static List<InetAddress> lookUpVerbatim(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return List.of();
         }
     }

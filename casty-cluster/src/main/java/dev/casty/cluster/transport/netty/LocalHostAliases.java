@@ -41,7 +41,7 @@ record LocalHostAliases(List<InetAddress> advertised, InetAddress bound) {
     private static boolean isOfThisMachine(InetAddress address) {
         try {
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
-        } catch (SocketException e) {
+        } catch (SocketException _) {
             return false;
         }
     }

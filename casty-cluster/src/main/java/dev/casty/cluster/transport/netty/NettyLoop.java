@@ -29,7 +29,7 @@ final class NettyLoop implements Loop {
         try {
             loop.execute(task);
             return true;
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             return false;
         }
     }
@@ -39,7 +39,7 @@ final class NettyLoop implements Loop {
         try {
             var scheduled = loop.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             return () -> {};
         }
     }

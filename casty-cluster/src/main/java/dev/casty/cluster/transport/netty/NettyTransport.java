@@ -106,11 +106,11 @@ public final class NettyTransport implements Transport {
      */
     public static NettyTransport bind(TransportSettings settings) {
         return switch (settings.security()) {
-            case TransportSecurity.LoopbackOnly none -> {
+            case TransportSecurity.LoopbackOnly _ -> {
                 ConnectionAcceptor.requireLoopback(settings);
                 yield new NettyTransport(settings, null);
             }
-            case TransportSecurity.Insecure none -> new NettyTransport(settings, null);
+            case TransportSecurity.Insecure _ -> new NettyTransport(settings, null);
             case TransportSecurity.MutualTls files ->
                 new NettyTransport(settings, Tls.of(TransportSettings.NAME, settings.maxHandshakes(), files));
             case TransportSecurity.Pinned pinned ->
@@ -231,7 +231,7 @@ public final class NettyTransport implements Transport {
 
     /** Ends the partition that {@link #block} started. */
     public void heal() {
-        block(any -> false);
+        block(_ -> false);
     }
 
     @Override
@@ -267,15 +267,15 @@ public final class NettyTransport implements Transport {
     private void awaitEnd() {
         try {
             closed.get(2 * SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             // The shutdown finishes in the background.
         }
     }
 
     private void shutDown() {
-        var unused = threads.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = threads.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns a stage that completes when the transport has stopped and its port is free. */

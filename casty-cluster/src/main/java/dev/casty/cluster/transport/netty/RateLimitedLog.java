@@ -25,7 +25,7 @@ final class RateLimitedLog {
      * @param what the message, which must not contain unsanitized input from a peer
      */
     void about(String kind, String what) {
-        int suppressed = limits.computeIfAbsent(kind, any -> new RateLimit(1, Duration.ofSeconds(10)))
+        int suppressed = limits.computeIfAbsent(kind, _ -> new RateLimit(1, Duration.ofSeconds(10)))
                 .take(System.nanoTime());
         if (suppressed >= 0) {
             LOG.warn(

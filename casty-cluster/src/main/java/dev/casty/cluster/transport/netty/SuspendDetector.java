@@ -52,7 +52,7 @@ final class SuspendDetector {
             var bytes = new byte[MAX_LINE_BYTES];
             var text = new String(bytes, 0, in.read(bytes), StandardCharsets.ISO_8859_1);
             return (long) (Double.parseDouble(text.substring(0, text.indexOf(' '))) * NANOS);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException _) {
             return UNKNOWN;
         }
     }

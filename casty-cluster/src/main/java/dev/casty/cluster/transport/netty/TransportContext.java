@@ -33,7 +33,7 @@ final class TransportContext {
     final PendingHandshakes handshakes = new PendingHandshakes(this);
     final AcceptedConnections admitted;
     private final Transport.Receiver receiver;
-    private volatile Predicate<NodeAddress> blocked = any -> false;
+    private volatile Predicate<NodeAddress> blocked = _ -> false;
     private volatile boolean closed;
     private long lastStamp;
 

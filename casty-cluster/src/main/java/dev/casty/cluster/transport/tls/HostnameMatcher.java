@@ -33,7 +33,7 @@ final class HostnameMatcher {
         try {
             var names = certificate.getSubjectAlternativeNames();
             return names == null ? List.of() : names;
-        } catch (CertificateParsingException e) {
+        } catch (CertificateParsingException _) {
             return List.of();
         }
     }

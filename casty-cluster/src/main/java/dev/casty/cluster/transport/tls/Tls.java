@@ -83,7 +83,7 @@ public final class Tls {
             var chain = handler.engine().getSession().getPeerCertificates();
             return chain[0] instanceof X509Certificate certificate
                     && (files == null || HostnameMatcher.matches(certificate, host));
-        } catch (SSLPeerUnverifiedException e) {
+        } catch (SSLPeerUnverifiedException _) {
             return false;
         }
     }

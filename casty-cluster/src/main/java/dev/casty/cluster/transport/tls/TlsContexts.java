@@ -93,8 +93,8 @@ record TlsContexts(SslContext accepting, SslContext dialing, List<X509Certificat
         } catch (DecoderException e) {
             throw new SSLException(e.getCause());
         } finally {
-            var unusedClient = client.close();
-            var unusedServer = server.close();
+            var _ = client.close();
+            var _ = server.close();
             client.releaseOutbound();
             server.releaseOutbound();
         }

@@ -42,15 +42,15 @@ public final class TlsFailure {
     private static String describeCause(Throwable cause) {
         var message = String.valueOf(cause.getMessage());
         return switch (cause) {
-            case PinnedTrustManager.UnknownPeerException e -> message;
-            case CertificateExpiredException e -> "the certificate has expired";
-            case CertificateNotYetValidException e -> "the certificate is not valid yet";
-            case CertPathBuilderException e -> "the certificate was not issued by the cluster's CA";
-            case CertPathValidatorException e -> "the certificate was not issued by the cluster's CA";
-            case SSLException e when message.contains("Received fatal alert") -> "the peer rejected the handshake";
-            case SSLException e
+            case PinnedTrustManager.UnknownPeerException _ -> message;
+            case CertificateExpiredException _ -> "the certificate has expired";
+            case CertificateNotYetValidException _ -> "the certificate is not valid yet";
+            case CertPathBuilderException _ -> "the certificate was not issued by the cluster's CA";
+            case CertPathValidatorException _ -> "the certificate was not issued by the cluster's CA";
+            case SSLException _ when message.contains("Received fatal alert") -> "the peer rejected the handshake";
+            case SSLException _
             when message.contains("Empty client certificate chain") -> "the peer sent no certificate";
-            case SSLException e when message.contains("protocol version") -> "the peer uses another TLS version";
+            case SSLException _ when message.contains("protocol version") -> "the peer uses another TLS version";
             default -> "";
         };
     }

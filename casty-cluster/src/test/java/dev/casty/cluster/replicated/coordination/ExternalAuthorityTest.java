@@ -40,7 +40,7 @@ class ExternalAuthorityTest {
 
         @Override
         public CompletableFuture<Register> change(String name, long version, byte[] value) {
-            return CompletableFuture.completedFuture(registers.compute(name, (any, known) -> {
+            return CompletableFuture.completedFuture(registers.compute(name, (_, known) -> {
                 var now = known == null ? Register.EMPTY : known;
                 return now.version() == version ? new Register(version + 1, value) : now;
             }));

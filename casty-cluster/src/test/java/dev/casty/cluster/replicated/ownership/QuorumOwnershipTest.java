@@ -107,7 +107,7 @@ class QuorumOwnershipTest {
     }
 
     private ReplicaStore newStore() {
-        return new ReplicaStore(new MemoryJournal().open(), loop, any -> WakeTime.NEVER, (key, millis) -> {});
+        return new ReplicaStore(new MemoryJournal().open(), loop, _ -> WakeTime.NEVER, (key, millis) -> {});
     }
 
     private final class Backups extends NoLargeEntries implements ReplicaTransport {

@@ -51,7 +51,7 @@ class PaxosCostTest {
                 random.split(),
                 TimeUnit.MINUTES.toNanos(1),
                 name -> false,
-                (to, any, request) -> {
+                (to, _, request) -> {
                     asked.add(request.getClass());
                     ask(to, request, proposer);
                 });
@@ -137,7 +137,7 @@ class PaxosCostTest {
             for (byte each : all) {
                 next[size++] = each;
             }
-            node.change("list", list.version(), next).thenAccept(any -> add(node, number, done));
+            node.change("list", list.version(), next).thenAccept(_ -> add(node, number, done));
         });
     }
 }

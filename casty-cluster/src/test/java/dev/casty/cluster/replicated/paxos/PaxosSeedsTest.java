@@ -120,7 +120,7 @@ class PaxosSeedsTest {
                 configs = new VoterConfigStore(journal, loop);
                 long number = (store + 1000 * ++life) << Integer.SIZE;
                 long timeout = TimeUnit.SECONDS.toNanos(2);
-                Predicate<String> isBulk = any -> reconfigures; // so that both kinds of register are tested
+                Predicate<String> isBulk = _ -> reconfigures; // so that both kinds of register are tested
                 proposer = new Proposer(number, loop, random.split(), timeout, isBulk, this::ask);
                 reconfiguration = new Reconfiguration(number, loop, proposer, timeout, this::ask);
                 loop.execute(() -> {
@@ -257,7 +257,7 @@ class PaxosSeedsTest {
             if (register.version() < seen) {
                 violations.add(name + " has " + register + " after version " + seen);
             }
-            var known = values.computeIfAbsent(name, any -> new HashMap<>())
+            var known = values.computeIfAbsent(name, _ -> new HashMap<>())
                     .putIfAbsent(register.version(), register.value());
             if (known != null && !register.holds(known)) {
                 violations.add(name + " has two values of version " + register.version());

@@ -22,7 +22,7 @@ class ProposerOutageTest {
             new SimulatedLoop(scheduler),
             new SplittableRandom(1),
             TIMEOUT_NANOS,
-            any -> true,
+            _ -> true,
             (voter, config, request) -> {});
 
     @BeforeEach
@@ -32,9 +32,8 @@ class ProposerOutageTest {
 
     @Test
     void aLongQueueForOneRegisterExpires() {
-        var reads = IntStream.range(0, 50_000)
-                .mapToObj(each -> proposer.read("lease"))
-                .toList();
+        var reads =
+                IntStream.range(0, 50_000).mapToObj(_ -> proposer.read("lease")).toList();
         scheduler.runUntil(2 * TIMEOUT_NANOS);
 
         assertThat(reads).allMatch(CompletableFuture::isCompletedExceptionally);

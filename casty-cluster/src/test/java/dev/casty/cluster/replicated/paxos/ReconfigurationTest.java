@@ -30,7 +30,7 @@ class ReconfigurationTest {
                     () -> new Acceptor(new CrashJournal(agenda, random.split()), loop))
             .limit(3)
             .toList();
-    private final Proposer proposer = new Proposer(7, loop, random, SECOND, any -> false, this::ask);
+    private final Proposer proposer = new Proposer(7, loop, random, SECOND, _ -> false, this::ask);
     private final Reconfiguration reconfiguration = new Reconfiguration(7, loop, proposer, SECOND, this::ask);
 
     @BeforeEach

@@ -19,9 +19,9 @@ class BackupReplicaTest {
         var scheduler = new VirtualScheduler();
         var shard = new ShardedName(Consistency.QUORUM, 3, "cart").shard();
         var replica = new BackupReplica(new ReplicaStore(
-                new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {}));
+                new MemoryJournal().open(), new SimulatedLoop(scheduler), _ -> WakeTime.NEVER, (key, millis) -> {}));
         var replies = new ArrayList<ReplicationMessage>();
-        replica.received(new StartRound(shard, 2, 1), any -> {});
+        replica.received(new StartRound(shard, 2, 1), _ -> {});
         scheduler.runUntil(1_000_000_000);
 
         replica.received(new StartRound(shard, 1, 1), replies::add);

@@ -25,7 +25,7 @@ final class HistoryChecker {
 
     /** Records an attempt to delete a key, whose outcome may only become visible later. */
     void deletes(String key, WriteHistory history) {
-        deletions.computeIfAbsent(key, any -> new HashSet<>()).add(history.ids());
+        deletions.computeIfAbsent(key, _ -> new HashSet<>()).add(history.ids());
     }
 
     /** Records an acknowledged deletion. */

@@ -36,7 +36,7 @@ class QuorumPrimaryTest {
     private final List<Long> asked = new ArrayList<>();
 
     private final ReplicaStore store = new ReplicaStore(
-            new MemoryJournal().open(), new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
+            new MemoryJournal().open(), new SimulatedLoop(agenda), _ -> WakeTime.NEVER, (key, millis) -> {});
     private final QuorumPrimary primary = new QuorumPrimary(
             SHARD,
             EPOCH,

@@ -127,7 +127,7 @@ class ReplicaTrafficTest implements QuorumPrimary.Effects, Receipt {
 
     private ReplicaStore newStore() {
         return new ReplicaStore(
-                new MemoryJournal().open(), new SimulatedLoop(scheduler), any -> WakeTime.NEVER, (key, millis) -> {});
+                new MemoryJournal().open(), new SimulatedLoop(scheduler), _ -> WakeTime.NEVER, (key, millis) -> {});
     }
 
     private static Shard shardOf(String key) {

@@ -45,7 +45,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
     void start() {
         up = true;
         loop = new SimulatedLoop(world.agenda);
-        store = new ReplicaStore(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
+        store = new ReplicaStore(journal, loop, _ -> WakeTime.NEVER, (key, millis) -> {});
         backup = new BackupReplica(store);
         // In tiny windows, transfers take turns and backups fall behind all the time.
         traffic = random.nextBoolean()

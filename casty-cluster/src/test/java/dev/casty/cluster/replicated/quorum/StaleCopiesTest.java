@@ -33,7 +33,7 @@ class StaleCopiesTest implements QuorumPrimary.Effects {
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final CrashJournal journal = new CrashJournal(agenda, new SplittableRandom(1));
     private final ReplicaStore store =
-            new ReplicaStore(journal, new SimulatedLoop(agenda), any -> WakeTime.NEVER, (key, millis) -> {});
+            new ReplicaStore(journal, new SimulatedLoop(agenda), _ -> WakeTime.NEVER, (key, millis) -> {});
     private final List<Long> fetchedFrom = new ArrayList<>();
     private final QuorumPrimary primary = new QuorumPrimary(
             SHARD,

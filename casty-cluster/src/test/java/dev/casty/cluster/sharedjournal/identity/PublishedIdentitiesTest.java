@@ -134,7 +134,7 @@ class PublishedIdentitiesTest {
         int before = register.reads;
 
         IntStream.range(0, 100)
-                .forEach(any ->
+                .forEach(_ ->
                         assertThat(verifier.accepts(EVE, Duration.ofHours(1))).isFalse());
 
         assertThat(register.reads - before).isEqualTo(1);

@@ -113,7 +113,7 @@ class NettyTransportTest {
 
     @Test
     void simultaneousDialsEndWithOneConnectionPerPair() {
-        var all = IntStream.range(0, 8).mapToObj(i -> node()).toList();
+        var all = IntStream.range(0, 8).mapToObj(_ -> node()).toList();
 
         for (int round = 0; round < 3; round++) {
             var text = "round " + round;
@@ -257,7 +257,7 @@ class NettyTransportTest {
     private static void awaitQuietly(CountDownLatch latch) {
         try {
             latch.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

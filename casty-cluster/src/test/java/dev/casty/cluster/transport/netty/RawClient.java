@@ -84,7 +84,7 @@ final class RawClient implements AutoCloseable {
     void send(byte... bytes) {
         try {
             socket.getOutputStream().write(bytes);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node has closed the connection, as expected.
         }
     }
@@ -117,7 +117,7 @@ final class RawClient implements AutoCloseable {
             }
         } catch (SocketTimeoutException e) {
             throw new AssertionError("the connection is still open", e);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A reset also counts as closed.
         }
     }

@@ -51,7 +51,7 @@ final class RawTlsClient implements AutoCloseable {
             }
         } catch (SocketTimeoutException e) {
             throw new AssertionError("the connection is still open", e);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node refused the connection.
         }
     }

@@ -104,7 +104,7 @@ public record DeleteCommand(EditTarget target, String path, boolean confirmed, b
     private static @Nullable OfflineDeletion read(JournalView view, StoredActor actor) throws IOException {
         try {
             return new OfflineDeletion(actor.path(), actor.entries(view));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null;
         }
     }

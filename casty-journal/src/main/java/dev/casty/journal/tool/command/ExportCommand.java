@@ -88,7 +88,7 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-        } catch (FileAlreadyExistsException e) {
+        } catch (FileAlreadyExistsException _) {
             throw failure(Text.printable(file) + " already exists. Specify a new file");
         } catch (IOException e) {
             throw failure(Text.printable(file) + " can't be created: " + Text.printable(e));
@@ -113,7 +113,7 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
         try {
             Files.deleteIfExists(file);
             return "";
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ". The file is incomplete, so delete it";
         }
     }

@@ -64,9 +64,9 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     private ExportedState read() {
         try {
             return ExportedState.parse(Files.readString(file));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw failure(Text.printable(file) + " does not exist");
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             throw failure(Text.printable(file) + " is not valid UTF-8");
         } catch (IOException e) {
             throw failure(Text.printable(file) + " can't be read: " + Text.printable(e));

@@ -59,7 +59,7 @@ public record ListCommand(JournalLocation location) implements Command {
         var entries = actor.key().state();
         try {
             return !entries.isEmpty() && ReservedFields.isTombstone(actor.entries(view, entries.getFirst()));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return false;
         }
     }
@@ -87,7 +87,7 @@ public record ListCommand(JournalLocation location) implements Command {
             }
             var all = actor.entries(view);
             return all.isEmpty() ? DELETED : orUnknown(ActorState.of(all).type());
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return UNKNOWN;
         }
     }

@@ -75,11 +75,11 @@ public record RescueCommand(
             throw new UsageException("nothing was changed: something is listening at " + Text.printable(founder)
                     + ", so that founder may be alive. If it is one of the surviving nodes, stop it. If other founders"
                     + " are alive too, restart the stopped ones, and the cluster recovers automatically");
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new UsageException(Text.printable(founder) + " is not a founder address such as node-1:7100");
-        } catch (ConnectException | UnknownHostException e) {
+        } catch (ConnectException | UnknownHostException _) {
             // The founder is down, as required.
-        } catch (IOException e) {
+        } catch (IOException _) {
             unresponsive.add(founder);
         }
     }

@@ -29,11 +29,11 @@ final class ScalarTypes {
         var in = new Unpacker(Unpooled.wrappedBuffer(value));
         char letter = type.letter();
         try {
-            var unused = JdkValues.supports(letter)
+            var _ = JdkValues.supports(letter)
                     ? JdkValues.read(letter, in)
                     : codecOf(letter).read(in);
             return true;
-        } catch (RuntimeException e) { // the JDK's factories throw exceptions of their own
+        } catch (RuntimeException _) { // the JDK's factories throw exceptions of their own
             return false;
         }
     }

@@ -130,8 +130,8 @@ final class ValueCheck {
             case Entries entries -> checkEntries(entries, path, depth);
             case Composite parts when parts.isSealed() -> checkSubtype(parts, path, depth);
             case Composite parts -> checkRecord(parts, path, depth);
-            case TypeShape.Encoded custom -> in.skip();
-            case TypeShape.Unknown any -> in.skip();
+            case TypeShape.Encoded _ -> in.skip();
+            case TypeShape.Unknown _ -> in.skip();
         }
     }
 

@@ -51,7 +51,7 @@ final class DashboardClient implements AutoCloseable {
                 throw new UsageException(expected);
             }
             return parsed;
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             throw new UsageException(expected);
         }
     }
@@ -90,11 +90,11 @@ final class DashboardClient implements AutoCloseable {
         credentials.forEach(request::header);
         try {
             return read(http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString()));
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             throw new UsageException("can't connect to " + address + ". Check that the dashboard is running there");
         } catch (IOException | JacksonException e) {
             throw new UsageException("the request to " + address + " failed: " + Text.printable(e) + ifOutcomeUnknown);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new UsageException("interrupted" + ifOutcomeUnknown);
         }

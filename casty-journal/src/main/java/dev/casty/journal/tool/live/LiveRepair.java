@@ -72,7 +72,7 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     private JsonNode poll(JsonNode job) {
         try {
             Thread.sleep(POLL_INTERVAL);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new UsageException("interrupted; the repair continues");
         }

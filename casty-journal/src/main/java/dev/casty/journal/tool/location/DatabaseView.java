@@ -85,7 +85,7 @@ public final class DatabaseView implements JournalView {
                 cache(states.get(i));
             }
             return states.size();
-        } catch (JournalException e) {
+        } catch (JournalException _) {
             readAlone(wanted.getFirst()); // find out whether this is the damaged one
             return 1;
         }

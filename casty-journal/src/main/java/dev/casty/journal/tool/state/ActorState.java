@@ -169,7 +169,7 @@ public final class ActorState {
         var edits = state.edits(name);
         try {
             return edits.length == 0 ? base : RawEdits.applyKeepingOrder(base, edits);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             unapplied.add(new MapItem(name, RawEdits.concat(edits)));
             return base;
         }

@@ -41,7 +41,7 @@ public record ReplayResult(ActorState state, int entries, long failedSequence, S
         for (var each : actor.key().state()) {
             try {
                 actor.entries(view, each);
-            } catch (CodecException e) {
+            } catch (CodecException _) {
                 return each.sequence();
             }
         }

@@ -121,7 +121,7 @@ public final class ValueParser {
         var hex = text.quotedHex();
         try {
             return HexFormat.of().parseHex(hex);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw text.invalidToken("two hexadecimal digits for each byte, as in h'00ff'");
         }
     }
@@ -138,7 +138,7 @@ public final class ValueParser {
             } else {
                 packer.packDouble(Double.parseDouble(word));
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw text.invalidToken(
                     "a value: a number of up to 64 bits, a string in \", h'..', null, true, false, [..] or {..}");
         }

@@ -131,7 +131,7 @@ public final class WriterLease {
     private static String host() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return "an unknown host";
         }
     }
@@ -350,7 +350,7 @@ public final class WriterLease {
         if (renewal.wasMissing()) {
             try {
                 requireNoExclusiveWriter(connection);
-            } catch (JournalException e) {
+            } catch (JournalException _) {
                 throw takenOver(connection);
             }
         }

@@ -72,7 +72,7 @@ public final class HeldWakeTimes implements WakeHolds {
     @Override
     public boolean extend(String key, long untilMillis) {
         var extended = holds.computeIfPresent(
-                key, (any, hold) -> new Hold(hold.range(), Math.max(hold.untilMillis(), untilMillis)));
+                key, (_, hold) -> new Hold(hold.range(), Math.max(hold.untilMillis(), untilMillis)));
         return extended != null;
     }
 

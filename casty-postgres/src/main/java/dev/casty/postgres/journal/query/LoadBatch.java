@@ -94,7 +94,7 @@ public final class LoadBatch {
                 if (state.isWhole() && states.get(i).take() instanceof StateQuery query) {
                     query.complete(state.stored());
                 }
-            } catch (JournalException e) {
+            } catch (JournalException _) {
                 // A reader finds the same damage, and reports it.
             }
         }

@@ -155,7 +155,7 @@ public final class TaskQueue<T extends QueuedTask> {
     private long await(Condition condition, long nanos) {
         try {
             return isClosed ? 0 : condition.awaitNanos(nanos);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return nanos;
         }
     }

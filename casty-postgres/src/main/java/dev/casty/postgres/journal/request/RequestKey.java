@@ -61,7 +61,7 @@ public record RequestKey(String actor, String id, UUID hash) {
     private static MessageDigest sha256() {
         try {
             return (MessageDigest) PROTOTYPE.clone();
-        } catch (CloneNotSupportedException e) {
+        } catch (CloneNotSupportedException _) {
             return lookUpSha256();
         }
     }

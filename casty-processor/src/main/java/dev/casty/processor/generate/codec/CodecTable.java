@@ -115,22 +115,21 @@ public final class CodecTable {
                 compose(
                         plain,
                         checked(type, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, TypeNames.erased(plain))));
-            case Singleton singleton ->
-                compose(plain, CodeBlock.of("$T.empty(() -> $T.INSTANCE)", RuntimeTypes.CODECS, plain));
-            case Product product -> instantiate(plain, type);
-            case Sum sum -> instantiate(plain, type);
+            case Singleton _ -> compose(plain, CodeBlock.of("$T.empty(() -> $T.INSTANCE)", RuntimeTypes.CODECS, plain));
+            case Product _ -> instantiate(plain, type);
+            case Sum _ -> instantiate(plain, type);
             case Enumeration(var constants) -> compose(plain, enumeration((ClassName) plain, constants));
             case Array(var component) -> compose(plain, array(component));
             case Plain container -> compose(plain, container(container));
-            case TypeShape.Primitive any -> throw unsupported(type);
-            case Reference reference -> compose(plain, CodeBlock.of("$T.codec()", TypeNames.erased(plain)));
+            case TypeShape.Primitive _ -> throw unsupported(type);
+            case Reference _ -> compose(plain, CodeBlock.of("$T.codec()", TypeNames.erased(plain)));
             case AnyReference any ->
                 compose(plain, CodeBlock.of("$T.$L()", RuntimeTypes.REF_CODECS, any.isUnion() ? "anyUnion" : "anyRef"));
             case TypedRecipient recipient -> compose(plain, recipient(recipient));
-            case TypeShape.Opaque any -> throw unsupported(type);
-            case TypeShape.Hidden any -> throw unsupported(type);
-            case Custom any -> throw unsupported(type);
-            case TypeShape.Unknown any -> throw unsupported(type);
+            case TypeShape.Opaque _ -> throw unsupported(type);
+            case TypeShape.Hidden _ -> throw unsupported(type);
+            case Custom _ -> throw unsupported(type);
+            case TypeShape.Unknown _ -> throw unsupported(type);
         };
     }
 

@@ -165,11 +165,11 @@ final class DataClassCode {
         requireNonNull(code, property);
         switch (property.restore()) {
             case Setter(var setter) -> code.addStatement("value.$L($L)", setter, variable(property));
-            case Assignment field -> code.addStatement("value.$L = $L", property.read(), variable(property));
-            case Refill collection ->
+            case Assignment _ -> code.addStatement("value.$L = $L", property.read(), variable(property));
+            case Refill _ ->
                 code.addStatement("value.$L.clear()", property.read())
                         .addStatement("value.$L.$L($L)", property.read(), addAll(property), variable(property));
-            case Argument argument -> throw new IllegalArgumentException(property + " belongs to the constructor");
+            case Argument _ -> throw new IllegalArgumentException(property + " belongs to the constructor");
         }
         code.endControlFlow();
     }

@@ -216,11 +216,11 @@ public final class SignatureWriter {
 
     private void write(TypeName type, TypeShape shape) {
         switch (shape) {
-            case Primitive primitive -> value(type);
-            case Enumeration enumeration -> text.append('e');
-            case Reference reference -> text.append('R');
-            case AnyReference reference -> text.append('R');
-            case TypedRecipient addressee -> text.append('R');
+            case Primitive _ -> value(type);
+            case Enumeration _ -> text.append('e');
+            case Reference _ -> text.append('R');
+            case AnyReference _ -> text.append('R');
+            case TypedRecipient _ -> text.append('R');
             case Custom custom ->
                 text.append('"').append(escaped(custom.stableName(), '"')).append('"');
             case Array(var component) -> {
@@ -232,7 +232,7 @@ public final class SignatureWriter {
                     write(component);
                 }
             }
-            case Singleton singleton -> {
+            case Singleton _ -> {
                 markDropped(begin(type, '('), type);
                 end(')');
             }
@@ -242,7 +242,7 @@ public final class SignatureWriter {
                 components.forEach(each -> part(each.stableName(), each.type()));
                 end(')');
             }
-            case Sum(var alternatives, var isAbstract) -> {
+            case Sum(var alternatives, var _) -> {
                 int group = begin(type, '<');
                 for (var each : alternatives) {
                     mark(SENSITIVE, group, each.stableName(), types.marks().isSensitive(each.type()));

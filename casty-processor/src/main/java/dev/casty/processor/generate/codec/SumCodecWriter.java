@@ -45,7 +45,7 @@ final class SumCodecWriter {
                     ? ParameterizedTypeName.get(
                             generic.rawType(),
                             generic.typeArguments().stream()
-                                    .map(each -> RuntimeTypes.any())
+                                    .map(_ -> RuntimeTypes.any())
                                     .toArray(TypeName[]::new))
                     : plain();
         }

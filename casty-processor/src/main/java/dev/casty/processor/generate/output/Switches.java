@@ -30,7 +30,7 @@ public final class Switches {
         for (int number = 0; number < items.size(); number++) {
             var item = items.get(number);
             if (hasCase.test(item)) {
-                numbers.computeIfAbsent(result.apply(item), any -> new ArrayList<>())
+                numbers.computeIfAbsent(result.apply(item), _ -> new ArrayList<>())
                         .add(number);
             }
         }

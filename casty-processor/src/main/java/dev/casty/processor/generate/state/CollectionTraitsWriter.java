@@ -24,14 +24,14 @@ record CollectionTraitsWriter(TypeTable types, List<Field> fields) {
     private static final CodeBlock TRUE = CodeBlock.of("true");
 
     void emit(TypeSpec.Builder state) {
-        add(state, "isCollection", each -> true, each -> TRUE);
-        add(state, "isWrappable", each -> Detection.isWrapped(types, each), each -> TRUE);
+        add(state, "isCollection", _ -> true, _ -> TRUE);
+        add(state, "isWrappable", each -> Detection.isWrapped(types, each), _ -> TRUE);
         add(
                 state,
                 "mayHaveImmutableElements",
                 each -> Detection.mayHaveImmutableElements(types, each),
                 this::hasPlainAccessors);
-        add(state, "mayBeShared", each -> each.sharing() == Sharing.POSSIBLE, each -> TRUE);
+        add(state, "mayBeShared", each -> each.sharing() == Sharing.POSSIBLE, _ -> TRUE);
     }
 
     // @Override

@@ -44,7 +44,7 @@ public record ProvidedParameter(Parameter parameter, String name, boolean nullab
 
     private static boolean hasVariable(TypeName type) {
         return switch (type) {
-            case TypeVariableName variable -> true;
+            case TypeVariableName _ -> true;
             case ArrayTypeName array -> hasVariable(array.componentType());
             case ParameterizedTypeName generic ->
                 generic.typeArguments().stream().anyMatch(ProvidedParameter::hasVariable);

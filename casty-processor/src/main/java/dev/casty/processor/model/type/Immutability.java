@@ -76,18 +76,18 @@ public final class Immutability {
             return true;
         }
         return switch (types.shape(type)) {
-            case Primitive primitive -> true;
-            case Enumeration enumeration -> true;
-            case Singleton singleton -> true;
+            case Primitive _ -> true;
+            case Enumeration _ -> true;
+            case Singleton _ -> true;
             case Product(var components) ->
                 components.stream().allMatch(each -> holds(each.type()))
                         && types.dataClass(type).map(this::holds).orElse(true);
-            case Sum(var alternatives, var isAbstract) -> alternatives.stream().allMatch(each -> holds(each.type()));
+            case Sum(var alternatives, var _) -> alternatives.stream().allMatch(each -> holds(each.type()));
             case Plain plain ->
                 isValue(plain.name()) && plain.arguments().stream().allMatch(this::holds);
-            case Reference reference -> withRefs;
-            case AnyReference any -> withRefs;
-            case TypedRecipient addressee -> withRefs;
+            case Reference _ -> withRefs;
+            case AnyReference _ -> withRefs;
+            case TypedRecipient _ -> withRefs;
             default -> false;
         };
     }

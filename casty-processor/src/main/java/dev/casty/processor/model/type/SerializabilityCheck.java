@@ -102,10 +102,10 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
         private void visit(TypeShape shape, TypeName type, Step step) {
             var label = formatter.label(type);
             switch (shape) {
-                case Primitive primitive -> {}
+                case Primitive _ -> {}
                 case Enumeration(var constants) ->
                     checkNames(label, constants, each -> new SerializedName(each.name(), each.stableName()), step);
-                case Custom(var codec, var stableName, var problem) -> {
+                case Custom(var codec, var _, var problem) -> {
                     if (!problem.isEmpty()) {
                         reject(
                                 step.into(label),
@@ -119,12 +119,12 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                                     + formatter.scope().packageName(),
                             List.of((isPrivate ? "remove private" : "make it public")
                                     + ", so that generated code can access " + label));
-                case Singleton singleton -> {}
-                case Reference reference -> {}
-                case AnyReference any -> {}
-                case TypedRecipient(var isAsker, var messages) ->
+                case Singleton _ -> {}
+                case Reference _ -> {}
+                case AnyReference _ -> {}
+                case TypedRecipient(var _, var messages) ->
                     messages.forEach(each -> visit(each.type(), step.into(label)));
-                case Unknown unknown -> {}
+                case Unknown _ -> {}
                 case Array(var component) -> visit(component, step.into(label));
                 case Product(var components) -> {
                     var holder = formatter.label(TypeNames.erased(type));
@@ -143,7 +143,7 @@ public record SerializabilityCheck(TypeTable types, TypeFormatter formatter) {
                     alternatives.forEach(each -> visit(each.type(), step.into(label)));
                 }
                 case Plain plain -> visit(plain, label, step);
-                case Opaque opaque -> reject(step.into(label), label + " does not say what it is");
+                case Opaque _ -> reject(step.into(label), label + " does not say what it is");
             }
         }
 

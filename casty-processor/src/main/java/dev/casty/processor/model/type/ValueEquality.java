@@ -31,9 +31,9 @@ final class ValueEquality {
             return true;
         }
         return switch (types.shape(type)) {
-            case Primitive primitive -> true;
-            case Enumeration enumeration -> true;
-            case Singleton singleton -> true;
+            case Primitive _ -> true;
+            case Enumeration _ -> true;
+            case Singleton _ -> true;
             case Product(var components) -> components.stream().allMatch(each -> hasEquals(each.type()));
             case Sum sum -> sum.isAbstract() && sum.alternatives().stream().allMatch(each -> hasEquals(each.type()));
             case Plain plain -> hasEquals(plain) && plain.arguments().stream().allMatch(this::hasEquals);

@@ -106,7 +106,7 @@ final class ExpressionTypes {
             case Initialized(var value) -> of(value);
             case LoopVariable(var container) -> members.element(of(container));
             case LambdaParameter lambda -> lambdaParameter(lambda);
-            case Inferred inferred -> Other.UNKNOWN;
+            case Inferred _ -> Other.UNKNOWN;
         };
     }
 
@@ -150,7 +150,7 @@ final class ExpressionTypes {
                 members.result(receiver, tokens.at(name), arguments.size(), at -> of(arguments.get(at)));
             case OperationRecord record -> new ActorMethods(types, record.actor()).component(record, tokens.at(name));
             case ArrayOf array -> array; // clone()
-            case Ref ref -> Other.PLAIN;
+            case Ref _ -> Other.PLAIN;
             case Other other -> other;
         };
     }

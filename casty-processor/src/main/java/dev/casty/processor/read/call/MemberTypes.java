@@ -133,8 +133,8 @@ record MemberTypes(SourceTypes types) {
         return switch (container) {
             case ArrayOf(var component) -> component;
             case Declared iterable
-            when result(iterable, "iterator", 0, none -> Other.UNKNOWN) instanceof Declared iterator ->
-                result(iterator, "next", 0, none -> Other.UNKNOWN);
+            when result(iterable, "iterator", 0, _ -> Other.UNKNOWN) instanceof Declared iterator ->
+                result(iterator, "next", 0, _ -> Other.UNKNOWN);
             default -> Other.UNKNOWN;
         };
     }

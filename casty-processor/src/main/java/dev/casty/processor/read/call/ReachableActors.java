@@ -73,7 +73,7 @@ final class ReachableActors {
             case ArrayOf(var component) -> visit(component);
             case Ref ref -> visitActor(ref.actor());
             case OperationRecord record -> visitActor(record.actor());
-            case Other other -> {}
+            case Other _ -> {}
         }
     }
 

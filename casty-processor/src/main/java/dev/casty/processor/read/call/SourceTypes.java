@@ -96,7 +96,7 @@ record SourceTypes(Compilation compilation) {
     /** Returns a class that is nested in a generated one. Its name may end with underscores that avoid a conflict. */
     static SourceType nested(SourceType outer, String name) {
         return switch (outer) {
-            case OperationRecord(var actor, var none) -> new OperationRecord(actor, name);
+            case OperationRecord(var actor, var _) -> new OperationRecord(actor, name);
             case Ref ref when name.startsWith("OneWay") -> ref.in(Form.ONE_WAY);
             case Ref ref -> ref.in(name.startsWith("Async") ? Form.ASYNC : Form.BLOCKING);
             default -> Other.UNKNOWN;

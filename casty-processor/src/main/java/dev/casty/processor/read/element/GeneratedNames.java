@@ -104,7 +104,7 @@ public final class GeneratedNames {
                 role,
                 Sagas.isSaga(owner) ? Sagas.actorName(owner) : ClassName.get(owner),
                 Declarations.effectiveVisibility(owner));
-        var known = bySimpleName.computeIfAbsent(name.simpleName(), any -> new ArrayList<>());
+        var known = bySimpleName.computeIfAbsent(name.simpleName(), _ -> new ArrayList<>());
         if (known.stream().noneMatch(each -> each.owner().equals(entry.owner()))) {
             known.add(entry);
         }

@@ -65,7 +65,7 @@ public final class Members {
     }
 
     private void add(ExecutableElement method) {
-        var sameName = byName.computeIfAbsent(method.getSimpleName().toString(), any -> new ArrayList<>());
+        var sameName = byName.computeIfAbsent(method.getSimpleName().toString(), _ -> new ArrayList<>());
         for (var each : sameName) {
             if (overrides(each.method(), method)) {
                 each.declarations().add(method);

@@ -92,7 +92,7 @@ public final class NameScope {
 
     private Optional<TypeElement> imported(String name) {
         return imports.stream()
-                .filter(each -> Character.isUpperCase(name.charAt(0)))
+                .filter(_ -> Character.isUpperCase(name.charAt(0)))
                 .map(each -> each.replace("*", name).replaceFirst("^\\.", ""))
                 .filter(each -> each.equals(name) || each.endsWith("." + name))
                 .flatMap(each -> Stream.ofNullable(elements.getTypeElement(each)))

@@ -187,7 +187,7 @@ public record HandlerReader(
     }
 
     private Subject subject(Parameter parameter, TypeMirror mirror, @Nullable Parameter omitted) {
-        var element = compilation.classOf(mirror).filter(any -> parameter.kind().isMessage());
+        var element = compilation.classOf(mirror).filter(_ -> parameter.kind().isMessage());
         return new Subject(
                 element.map(MessageClass::of),
                 element.filter(each -> !operations.isOwn(ClassName.get(each)))

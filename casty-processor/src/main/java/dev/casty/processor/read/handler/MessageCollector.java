@@ -49,7 +49,7 @@ public final class MessageCollector {
         var expansion = SealedTypes.expand(type);
         types.markUnresolvedUnless(expansion.isResolved());
         for (var leaf : expansion.leaves()) {
-            entries.computeIfAbsent(ClassName.get(leaf), any -> entry(leaf, leaf.asType(), wildcards(leaf), origin));
+            entries.computeIfAbsent(ClassName.get(leaf), _ -> entry(leaf, leaf.asType(), wildcards(leaf), origin));
         }
     }
 
@@ -76,7 +76,7 @@ public final class MessageCollector {
                 : ParameterizedTypeName.get(
                         name,
                         type.getTypeParameters().stream()
-                                .map(any -> WildcardTypeName.subtypeOf(Object.class))
+                                .map(_ -> WildcardTypeName.subtypeOf(Object.class))
                                 .toArray(TypeName[]::new));
     }
 

@@ -80,7 +80,7 @@ public final class OperationReader {
         boolean isCompiled = compilation.names().operationsOf(type).isEmpty();
         byRecord.forEach((record, declared) -> compilation
                 .find(record.canonicalName())
-                .filter(any -> isCompiled)
+                .filter(_ -> isCompiled)
                 .ifPresentOrElse(
                         each -> table.add(each.asType(), each),
                         () -> table.addOperation(record, declared.method(), declared.arguments())));

@@ -77,7 +77,7 @@ final class ActorCode {
 
     /** Returns whether a method modifies the value of a field in place. */
     boolean isModified(Field field) {
-        return modifiedFields.computeIfAbsent(field.name(), any -> anyMethod(field, FieldUses::isModifiedIn));
+        return modifiedFields.computeIfAbsent(field.name(), _ -> anyMethod(field, FieldUses::isModifiedIn));
     }
 
     /** Returns whether a method assigns a field or modifies its value. */
@@ -118,7 +118,7 @@ final class ActorCode {
     }
 
     private Set<TypeName> modifiableParts(TypeName type) {
-        return modifiableParts.computeIfAbsent(type, any -> {
+        return modifiableParts.computeIfAbsent(type, _ -> {
             var found = new HashSet<TypeName>();
             addParts(type, found, new HashSet<>());
             return found;
@@ -160,7 +160,7 @@ final class ActorCode {
     boolean isContainer(TypeName type) {
         return switch (types.shape(type)) {
             case TypeShape.Plain plain -> JdkTypes.isCollection(plain.name());
-            case TypeShape.Array array -> true;
+            case TypeShape.Array _ -> true;
             default -> false;
         };
     }

@@ -61,7 +61,7 @@ public final class SourceFiles {
     public List<String> importsOf(Element element) {
         return locator.sourceOf(element)
                 .map(file -> imports.computeIfAbsent(
-                        file.location(), any -> SourceHeader.of(file.text()).imports()))
+                        file.location(), _ -> SourceHeader.of(file.text()).imports()))
                 .orElse(List.of());
     }
 
@@ -74,14 +74,14 @@ public final class SourceFiles {
     public Tokens tokensOf(Element element) {
         inputs.add(element, Extent.WHOLE);
         return locator.sourceOf(element)
-                .map(file -> tokens.computeIfAbsent(file.location(), any -> Tokens.of(file.text())))
+                .map(file -> tokens.computeIfAbsent(file.location(), _ -> Tokens.of(file.text())))
                 .orElse(Tokens.NONE);
     }
 
     /** Returns the top-level classes outside the JDK that a class's file names; none if the source is unavailable. */
     public List<TypeElement> classesNamedBy(TypeElement type) {
         return locator.sourceOf(type).stream()
-                .flatMap(file -> namedClasses.computeIfAbsent(file.location(), any -> classNames(file, type)).stream())
+                .flatMap(file -> namedClasses.computeIfAbsent(file.location(), _ -> classNames(file, type)).stream())
                 .flatMap(name -> find(name, type))
                 .toList();
     }

@@ -138,7 +138,7 @@ final class DataClassReader {
             add(holder, property, reader.get(), new Refill());
         } else if (!property.is(Trait.CONSTANT)) {
             var place = holder.field(property).map(Element.class::cast).orElse(holder.element());
-            var readable = reader.filter(each -> !isValueClass(property));
+            var readable = reader.filter(_ -> !isValueClass(property));
             readable.ifPresent(types::recordUse);
             derived.add(new Derived(
                     property.name(),

@@ -188,7 +188,7 @@ public final class TypeTableReader {
 
     /** An actor serializes each type in only one way, so a codec applies to all uses of the type, and two conflict. */
     private static TypeShape mergeCodecs(TypeShape before, TypeShape custom) {
-        return before instanceof Custom(var codec, var stableName, var flaw) && !before.equals(custom)
+        return before instanceof Custom(var codec, var stableName, var _) && !before.equals(custom)
                 ? new Custom(
                         codec,
                         stableName,

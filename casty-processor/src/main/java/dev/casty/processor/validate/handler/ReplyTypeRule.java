@@ -73,10 +73,10 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
     /** Suggests the corrected signature, keeping the handler's way of replying. */
     private static String suggestion(Reply style, TypeName reply, String label) {
         return switch (style) {
-            case Reply.ViaReplyTo later -> "take a ReplyTo<" + label + ">";
-            case Reply.Stage stage -> "return a CompletionStage<" + label + ">";
-            case Reply.Value value -> "return " + (reply.equals(TypeName.VOID) ? "void" : label);
-            case Reply.Acknowledgement nothing -> "return " + label;
+            case Reply.ViaReplyTo _ -> "take a ReplyTo<" + label + ">";
+            case Reply.Stage _ -> "return a CompletionStage<" + label + ">";
+            case Reply.Value _ -> "return " + (reply.equals(TypeName.VOID) ? "void" : label);
+            case Reply.Acknowledgement _ -> "return " + label;
         };
     }
 

@@ -34,13 +34,13 @@ public final class ScheduleRule implements Rule<ActorModel> {
         ZoneId zone;
         try {
             zone = ZoneId.of(schedule.zone());
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.of(Violation.of(
                             Code.INVALID_CRON, schedule.origin(), "there is no time zone \"" + schedule.zone() + "\"")
                     .help("use the id of a region, such as \"Europe/Berlin\", or \"UTC\""));
         }
         try {
-            var unused = Cron.parse(schedule.cron(), zone);
+            var _ = Cron.parse(schedule.cron(), zone);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             var summaryAndReason = String.valueOf(e.getMessage()).split("(?<=\" is invalid): ", 2);

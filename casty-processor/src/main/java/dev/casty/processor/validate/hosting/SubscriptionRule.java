@@ -21,7 +21,7 @@ public final class SubscriptionRule implements Rule<ActorModel> {
                 subscriptions.stream().flatMap(each -> check(each, actor)),
                 subscriptions.stream()
                         .limit(1)
-                        .filter(any -> !actor.protocol().contains(ENDED))
+                        .filter(_ -> !actor.protocol().contains(ENDED))
                         .map(each -> missingEnd(each, actor)));
     }
 

@@ -67,7 +67,7 @@ public final class MigrationMethodRule implements DurableRule {
 
     /** Generated code passes every old field to the constructor, so it would ignore defaults and body properties. */
     private static Optional<Violation> kotlinInput(ActorModel actor, Migration migration) {
-        return actor.types().dataClass(migration.parameterType()).filter(any -> !migration.isOfSavedState()).stream()
+        return actor.types().dataClass(migration.parameterType()).filter(_ -> !migration.isOfSavedState()).stream()
                 .flatMap(data -> data.properties().stream())
                 .filter(each -> each.hasOwnValue())
                 .findFirst()

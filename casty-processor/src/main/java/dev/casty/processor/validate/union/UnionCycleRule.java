@@ -31,8 +31,8 @@ final class UnionCycleRule implements Rule<UnionModel> {
     /** Returns the paths from a member back to the root. */
     private static Stream<List<ClassName>> cycles(Member member, ClassName root, List<ClassName> path) {
         return switch (member) {
-            case ActorMember actor -> Stream.empty();
-            case InvalidMember invalid -> Stream.empty();
+            case ActorMember _ -> Stream.empty();
+            case InvalidMember _ -> Stream.empty();
             case Circular circular -> root.equals(circular.type()) ? Stream.of(path) : Stream.empty();
             case NestedUnion nested -> {
                 var name = nested.union().declaration().name();

@@ -83,8 +83,8 @@ final class UnionOverlapRule implements Rule<UnionModel> {
 
     private static String name(Member member, TypeFormatter formatter) {
         return switch (member) {
-            case ActorMember(var actor, var origin) -> formatter.label(actor.name());
-            case NestedUnion(var nested, var origin) ->
+            case ActorMember(var actor, var _) -> formatter.label(actor.name());
+            case NestedUnion(var nested, var _) ->
                 formatter.label(nested.declaration().name());
             default -> "";
         };

@@ -461,7 +461,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         var text = String.valueOf(exception.getMessage());
         return switch (exception) {
             case ActorStoppedException stopped -> new ActorStoppedException(text, stopped.getCause(), true);
-            case UnhandledMessageException unhandled -> new UnhandledMessageException(text, true);
+            case UnhandledMessageException _ -> new UnhandledMessageException(text, true);
             // The ask was rejected while following its actor to another node. The other types mean "unprocessed" on
             // every node, so they must be wrapped, except for a delivery, whose sender retries depending on the type.
             default ->

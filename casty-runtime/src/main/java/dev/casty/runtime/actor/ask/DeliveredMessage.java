@@ -239,7 +239,7 @@ public final class DeliveredMessage extends RepeatedAsk {
     @Override
     public void runsUntil(CompletionStage<?> stage) {
         isRunning = true;
-        stage.whenComplete((any, failure) -> {
+        stage.whenComplete((_, failure) -> {
             isRunning = false;
             notifyEnd();
         });

@@ -308,7 +308,7 @@ public sealed class FutureAsk extends TimedAsk implements BooleanSupplier, Runna
                 }
                 if (listen(before, Observed.PLAIN)) {
                     if (before instanceof InlineListener inlineListener) {
-                        var unused = whenComplete(inlineListener::onOutcome);
+                        var _ = whenComplete(inlineListener::onOutcome);
                     }
                     return;
                 }

@@ -139,7 +139,7 @@ public final class LoadShedder {
 
     private boolean excludes(Ask ask, int stripe, Deadline deadline) {
         var traffic = new Traffic(ask.asked().actorClass(), stripe, Long.highestOneBit(deadline.timeoutNanos()));
-        return margins.computeIfAbsent(traffic, any -> new Margin()).excludes(deadline);
+        return margins.computeIfAbsent(traffic, _ -> new Margin()).excludes(deadline);
     }
 
     private final class Margin {

@@ -53,7 +53,7 @@ public final class TransientReceiver {
             delivered.complete(NO_REPLY);
             return false;
         }
-        var position = positions.computeIfAbsent(delivered.sequence(), any -> new Position());
+        var position = positions.computeIfAbsent(delivered.sequence(), _ -> new Position());
         if (positions.size() > MAX_SEQUENCES) {
             positions.pollFirstEntry().getValue().latest = null;
         }

@@ -150,13 +150,13 @@ public final class LossLog {
     }
 
     private boolean isDue(ConcurrentMap<Class<?>, RateLimit> limits, Class<?> actor) {
-        var limit = limits.computeIfAbsent(actor, any -> new RateLimit(1, Duration.ofMinutes(1)));
+        var limit = limits.computeIfAbsent(actor, _ -> new RateLimit(1, Duration.ofMinutes(1)));
         return limit.take(clock.nanoTime()) >= 0;
     }
 
     private Usage usage(Source source, Class<?> actor, Object message) {
         var kind = new Kind(source, actor, message.getClass());
         var usage = usages.get(kind);
-        return usage != null ? usage : usages.computeIfAbsent(kind, any -> new Usage());
+        return usage != null ? usage : usages.computeIfAbsent(kind, _ -> new Usage());
     }
 }

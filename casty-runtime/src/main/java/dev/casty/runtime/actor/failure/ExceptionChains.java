@@ -45,7 +45,7 @@ public record ExceptionChains(MessageCodecs codecs, Surroundings surroundings) {
         var out = new Packer(bytes, surroundings);
         try {
             write(out, type, exception);
-        } catch (RuntimeException e) { // from an accessor, or from the codec of a field
+        } catch (RuntimeException _) { // from an accessor, or from the codec of a field
             return NOTHING;
         }
         if (bytes.readableBytes() > MAX_BYTES) {
@@ -74,7 +74,7 @@ public record ExceptionChains(MessageCodecs codecs, Surroundings surroundings) {
             var rest = reader(bytes);
             rest.skip();
             return read(reader(bytes), type, rest.hasRemaining() && causesLeft > 0 ? cause(rest, causesLeft) : null);
-        } catch (RuntimeException e) { // from a codec, or from the exception's constructor
+        } catch (RuntimeException _) { // from a codec, or from the exception's constructor
             return null;
         }
     }

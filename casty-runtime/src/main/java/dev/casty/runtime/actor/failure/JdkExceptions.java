@@ -100,7 +100,7 @@ final class JdkExceptions {
                 withCause(ConcurrentModificationException.class, ConcurrentModificationException::new),
                 withCause(NoSuchElementException.class, NoSuchElementException::new),
                 messageOnly(InputMismatchException.class, InputMismatchException::new),
-                custom(EmptyStackException.class, 0, each -> arguments(), (in, cause) -> new EmptyStackException()),
+                custom(EmptyStackException.class, 0, _ -> arguments(), (in, cause) -> new EmptyStackException()),
                 custom(
                         MissingResourceException.class,
                         3,
@@ -122,11 +122,7 @@ final class JdkExceptions {
                 messageOnly(EOFException.class, EOFException::new),
                 messageOnly(FileNotFoundException.class, FileNotFoundException::new),
                 messageOnly(InterruptedIOException.class, InterruptedIOException::new),
-                custom(
-                        ClosedChannelException.class,
-                        0,
-                        each -> arguments(),
-                        (in, cause) -> new ClosedChannelException()),
+                custom(ClosedChannelException.class, 0, _ -> arguments(), (in, cause) -> new ClosedChannelException()),
                 messageOnly(BindException.class, BindException::new),
                 messageOnly(ConnectException.class, ConnectException::new),
                 messageOnly(NoRouteToHostException.class, NoRouteToHostException::new),

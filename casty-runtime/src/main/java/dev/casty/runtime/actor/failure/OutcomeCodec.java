@@ -91,10 +91,10 @@ public final class OutcomeCodec {
         int at = failure instanceof MailboxFullException ? text.lastIndexOf(PARKED) : -1;
         var ticket = at < 0 ? null : QueueTicket.parse(text.substring(at + PARKED.length()));
         var reason = switch (failure) {
-            case MailboxFullException full when ticket != null || text.endsWith(WAITING) -> Reason.WAITING;
-            case MailboxFullException full when text.endsWith(UNRELEASED_REPLIES) -> Reason.UNRELEASED_REPLIES;
-            case ActorStoppedException stopped when text.startsWith(MISSING) -> Reason.MISSING;
-            case ActorFailedException failed when text.startsWith(GIVEN_UP) -> Reason.GIVEN_UP;
+            case MailboxFullException _ when ticket != null || text.endsWith(WAITING) -> Reason.WAITING;
+            case MailboxFullException _ when text.endsWith(UNRELEASED_REPLIES) -> Reason.UNRELEASED_REPLIES;
+            case ActorStoppedException _ when text.startsWith(MISSING) -> Reason.MISSING;
+            case ActorFailedException _ when text.startsWith(GIVEN_UP) -> Reason.GIVEN_UP;
             default -> !isPermanent && text.contains(UNKNOWN_MESSAGE) ? Reason.UNKNOWN_MESSAGE : null;
         };
         return reason == null ? received : new Rejected(reason, failure, ticket);

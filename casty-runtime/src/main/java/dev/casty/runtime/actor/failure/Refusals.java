@@ -74,7 +74,7 @@ public final class Refusals {
             var copy = ExceptionChains.read(new Unpacker(bytes), type, original.getCause());
             copy.setStackTrace(original.getStackTrace());
             return (RuntimeException) copy;
-        } catch (RuntimeException e) { // from a codec, or from the exception's constructor
+        } catch (RuntimeException _) { // from a codec, or from the exception's constructor
             return null;
         }
     }

@@ -187,7 +187,7 @@ public final class ReadOnlyRule {
                 if (turn.whenAnswered(() -> answers.complete(null))) {
                     answers.await();
                 }
-            } catch (AskException e) {
+            } catch (AskException _) {
                 turn.reject(AwaitedSend.unconfirmed(turn));
             }
         } while (succeeds && turn.violation() == null && !turn.tryToSucceed());

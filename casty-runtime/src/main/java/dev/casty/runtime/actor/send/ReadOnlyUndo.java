@@ -29,7 +29,7 @@ public final class ReadOnlyUndo {
         try {
             receiver.deliver(ask);
             ask.await();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false; // a refusal, a failure or a rejected change
         }
         return ReadOnlyRule.awaitViolation(saga, turn, true) == null;

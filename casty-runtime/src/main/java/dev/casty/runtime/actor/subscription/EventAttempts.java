@@ -51,7 +51,7 @@ public final class EventAttempts {
 
     void refusedAndReplaced(EventInput input) {
         forgetFailure(input);
-        refusals.computeIfAbsent(input.emitter(), any -> new HashSet<>()).add(input.position());
+        refusals.computeIfAbsent(input.emitter(), _ -> new HashSet<>()).add(input.position());
     }
 
     boolean wasRefused(Emitted<?> event) {

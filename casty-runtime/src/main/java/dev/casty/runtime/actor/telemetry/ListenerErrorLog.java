@@ -20,7 +20,7 @@ final class ListenerErrorLog {
                             + " Further listener failures will not be" + " logged for 10 s",
                     listener.getClass().getName(),
                     thrown);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | Error _) {
             Log.LOG.warn(
                     "Listener {} threw a {}; actors are not affected. Fix the listener",
                     listener.getClass().getName(),

@@ -43,7 +43,7 @@ public sealed interface Ending {
     /** Returns the exception if the message was not handled, and otherwise null. */
     default @Nullable Throwable failure() {
         return switch (this) {
-            case Returned returned -> null;
+            case Returned _ -> null;
             case Refused(var cause) -> DeclaredRefusal.unwrap(cause);
             case Unhandled(var text) -> new UnhandledMessageException(text);
             case Failed(var cause) -> cause;

@@ -54,7 +54,7 @@ final class EvictedIds {
 
     /** The warning outlasts the next window, which may need all of its time to exceed the budget again. */
     Optional<Health.Reason> health() {
-        return Optional.ofNullable(warning).filter(any -> clock.nanoTime() - exceededNanos <= 2 * WINDOW_NANOS);
+        return Optional.ofNullable(warning).filter(_ -> clock.nanoTime() - exceededNanos <= 2 * WINDOW_NANOS);
     }
 
     private String describe(long limitBytes) {

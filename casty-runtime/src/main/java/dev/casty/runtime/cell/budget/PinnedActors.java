@@ -18,7 +18,7 @@ final class PinnedActors {
     private @Nullable Instant fullSince;
 
     void add(Resident resident, long nowNanos) {
-        byClass.computeIfAbsent(resident.actorClass(), any -> new Segment()).addLast(resident, nowNanos);
+        byClass.computeIfAbsent(resident.actorClass(), _ -> new Segment()).addLast(resident, nowNanos);
     }
 
     boolean contains(Resident resident) {

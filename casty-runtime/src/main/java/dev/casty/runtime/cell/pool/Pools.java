@@ -55,7 +55,7 @@ public final class Pools {
     public Target target(PoolType<?> type) {
         var name = type.name();
         var pool = byName.computeIfAbsent(
-                name, any -> new ActorPool(type, () -> sizes.getOrDefault(name, type.size()), environment, spawner));
+                name, _ -> new ActorPool(type, () -> sizes.getOrDefault(name, type.size()), environment, spawner));
         if (pool.workerType().pool() != type) {
             throw new IllegalStateException("two pools are named " + name + ", those of "
                     + pool.workerType().actorClass().getName() + " and "

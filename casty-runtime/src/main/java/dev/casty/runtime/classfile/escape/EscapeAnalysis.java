@@ -58,7 +58,7 @@ public final class EscapeAnalysis {
 
     /** Whether nothing else can reach a collection that a handler, a hook or a callback has assigned to a field. */
     public boolean isPrivateAfterHandler(String field) {
-        return isPrivateAfter(any -> true, field);
+        return isPrivateAfter(_ -> true, field);
     }
 
     /** Like {@link #isPrivateAfterHandler}, for the methods that can take an instance of a class. */

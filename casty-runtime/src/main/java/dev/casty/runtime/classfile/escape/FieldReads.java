@@ -35,7 +35,7 @@ public final class FieldReads {
         try {
             var code = new ActorCode(new ClassFiles(actor), ClassFile.of(actor).orElseThrow());
             return new FieldReads(code, ClassFile.of(stateType).orElseThrow()).areReadBy(handler);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return true;
         }
     }
@@ -48,7 +48,7 @@ public final class FieldReads {
         var pending = new ArrayDeque<>(start);
         while (!pending.isEmpty()) {
             for (var each : code.files.bodyOf(pending.remove()).instructions().values()) {
-                if (each instanceof Instruction.GetField(var field, boolean isStatic) && isStored(field)) {
+                if (each instanceof Instruction.GetField(var field, boolean _) && isStored(field)) {
                     return true;
                 }
                 methodsCalledBy(each).filter(seen::add).forEach(pending::add);

@@ -214,7 +214,7 @@ final class MethodFlow {
     }
 
     private Origins site(int offset, Origins kind) {
-        return sites.computeIfAbsent(new Site(offset, kind), any -> Origins.site(sites.size()));
+        return sites.computeIfAbsent(new Site(offset, kind), _ -> Origins.site(sites.size()));
     }
 
     private void escape(Origins value) {

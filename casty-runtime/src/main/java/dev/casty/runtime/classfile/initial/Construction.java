@@ -74,7 +74,7 @@ public final class Construction {
     /** Ignores the owner of another class's field, because a reference may name any class that inherits it. */
     Value field(FieldRef field) {
         var key = new FieldRef(isOwn(field) ? type.getName() : "", field.name(), field.descriptor());
-        return fields.computeIfAbsent(key, any -> new Value());
+        return fields.computeIfAbsent(key, _ -> new Value());
     }
 
     Routine routineFor(Invoke call, MethodRef caller) {

@@ -72,7 +72,7 @@ final class Routine {
         if (!isStatic && slot == 0) {
             return; // the fields of the receiver are followed one by one
         }
-        var local = locals.computeIfAbsent(slot, any -> new Value());
+        var local = locals.computeIfAbsent(slot, _ -> new Value());
         local.flowsInto(flow.input());
         if (isAssigned || !LibraryCalls.isImmutable(typeOf(slot))) {
             flow.output().flowsInto(local);

@@ -63,7 +63,7 @@ record Statement(int offset, List<Instruction> instructions) {
             case Instruction.Load load -> load.size();
             case Instruction.Store store -> -store.size();
             case Instruction.StoreElement() -> -3;
-            case Instruction.New created -> 1;
+            case Instruction.New _ -> 1;
             case Instruction.GetField(var field, boolean isStatic) ->
                 Descriptors.size(field.descriptor()) - (isStatic ? 0 : 1);
             case Instruction.PutField(var field, boolean isStatic) ->
@@ -73,7 +73,7 @@ record Statement(int offset, List<Instruction> instructions) {
             case Instruction.Lambda lambda -> growthOfCall(lambda.descriptor());
             case Instruction.Dynamic dynamic -> growthOfCall(dynamic.descriptor());
             case Instruction.Jump jump -> -jump.popped();
-            case Instruction.Switch selection -> -1;
+            case Instruction.Switch _ -> -1;
             case Instruction.Return(int size) -> -size;
             case Instruction.Throw() -> -1;
         };

@@ -72,7 +72,7 @@ final class ReplyAnnouncer {
         if (call != null && call.isUnannounced() && !byKey.containsKey(key)) {
             var announcement = new Announcement(call);
             byKey.put(key, announcement);
-            callers.computeIfAbsent(call.caller(), any -> new Caller()).waiting.add(announcement);
+            callers.computeIfAbsent(call.caller(), _ -> new Caller()).waiting.add(announcement);
             startNext(call.caller());
         }
     }

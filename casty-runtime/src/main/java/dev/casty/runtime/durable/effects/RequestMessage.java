@@ -256,7 +256,7 @@ public final class RequestMessage extends ReceivedEffect {
         return switch (ending) {
             case Ending.Replied(var reply) -> new Answer(reply, null);
             case Ending.Refused(var cause) -> new Answer(null, cause);
-            case Ending.Unanswered unanswered ->
+            case Ending.Unanswered _ ->
                 new Answer(
                         receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"),
                         null);

@@ -31,7 +31,7 @@ final class StashedRequests {
     /** Adds a request, and returns the one that it replaces, or null. */
     @Nullable
     RequestMessage add(RequestMessage request) {
-        return byKey.computeIfAbsent(request.key, any -> new LinkedHashMap<>(2)).put(Variant.of(request), request);
+        return byKey.computeIfAbsent(request.key, _ -> new LinkedHashMap<>(2)).put(Variant.of(request), request);
     }
 
     /** Returns whether this very request was stashed. */

@@ -34,7 +34,7 @@ final class WaitingAttempts {
             return false;
         }
         var attempt = new Attempt(ask, (long) ATTEMPT_BYTES + messageBytes);
-        byStamp.computeIfAbsent(stamp, any -> new ArrayList<>(1)).add(attempt);
+        byStamp.computeIfAbsent(stamp, _ -> new ArrayList<>(1)).add(attempt);
         bytes += attempt.bytes();
         return true;
     }

@@ -187,7 +187,7 @@ record ChangeDetector<A>(TrackedState<A> state) {
     private boolean isChanged(List<Behavior> stack) {
         try {
             return state.encodeIfChanged(stack) != null;
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return true;
         }
     }

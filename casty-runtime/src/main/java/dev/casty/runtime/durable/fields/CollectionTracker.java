@@ -176,7 +176,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         try {
             type.recorded(actor, field, stored.replay(encoder, true));
             return true;
-        } catch (RuntimeException e) { // the general way either succeeds or reports it
+        } catch (RuntimeException _) { // the general way either succeeds or reports it
             return false;
         }
     }
@@ -307,7 +307,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
                     ? encoder.encode(log::writeEdits)
                     : elements().encode(log::writeEdits, null);
             return new FieldChange(edits, true);
-        } catch (ClassCastException e) { // a removal was given an equal object of another class
+        } catch (ClassCastException _) { // a removal was given an equal object of another class
             return null;
         }
     }
@@ -326,7 +326,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         var change = next.isMostlyNew(before)
                 ? whole(next.examineAndEncode())
                 : switch (next.since(before)) {
-                    case Difference.None none -> earlier;
+                    case Difference.None _ -> earlier;
                     case Difference.Edits edits when isEditable() && !differsFromJournal -> append(earlier, edits);
                     default -> whole(encoder.encode(next::write));
                 };

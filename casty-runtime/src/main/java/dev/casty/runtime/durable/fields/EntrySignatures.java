@@ -27,7 +27,7 @@ final class EntrySignatures {
 
     /** Adds a value whose signature is ignored. */
     void skip() {
-        add(Signatures.UNKNOWN, any -> {});
+        add(Signatures.UNKNOWN, _ -> {});
     }
 
     /** Splits the signatures, and passes each to its value's callback. */

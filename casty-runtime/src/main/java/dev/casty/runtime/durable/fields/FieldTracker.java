@@ -89,7 +89,7 @@ abstract class FieldTracker<A> {
         try {
             var in = encoder.reader(encode(actor));
             return in.tryNil() || (signature().startsWith("?") && in.unpackArrayHeader() == 0);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return true; // the next change reports it, and reads keep working until then
         }
     }
@@ -274,7 +274,7 @@ abstract class FieldTracker<A> {
     boolean isChanged(A actor) {
         try {
             return detect(actor) != null;
-        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+        } catch (RuntimeException _) { // from a codec, or from a @SaveState method
             return true;
         }
     }
@@ -298,7 +298,7 @@ abstract class FieldTracker<A> {
     final void forEachNestedCollection(A actor, Consumer<Object> visitor) {
         try {
             encoder.encode(out -> type.write(actor, field, out.ofField().reportingNested(visitor)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // A handler that is being rolled back may have left a value that can't be encoded.
         }
     }
@@ -330,7 +330,7 @@ abstract class FieldTracker<A> {
     /** Copies the last accepted value, which the actor must still hold. */
     Copy copy(A actor) {
         var cached = encoding == null ? encode(actor) : encoding;
-        return any -> cached;
+        return _ -> cached;
     }
 
     /** Returns the encoded value, or null if it is not cached and would exceed {@code maxBytes}. */

@@ -66,7 +66,7 @@ public final class InitialCollections {
         A second;
         try {
             second = factory.create();
-        } catch (Exception e) { // the first instance holds a resource that only one can have
+        } catch (Exception _) { // the first instance holds a resource that only one can have
             return instance;
         }
         IntStream.range(0, type.size())

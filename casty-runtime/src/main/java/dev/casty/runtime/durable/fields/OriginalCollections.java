@@ -114,7 +114,7 @@ final class OriginalCollections<A> {
         try {
             var actual = tracker.encode(actor);
             return expected.stream().anyMatch(each -> Arrays.equals(each, actual));
-        } catch (RuntimeException e) { // the handler has added an element that its codec rejects
+        } catch (RuntimeException _) { // the handler has added an element that its codec rejects
             return false;
         }
     }

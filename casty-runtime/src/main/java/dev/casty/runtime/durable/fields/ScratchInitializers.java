@@ -70,7 +70,7 @@ public final class ScratchInitializers {
                     if (!Arrays.equals(values.getFirst(), values.getLast())) {
                         known.put(field, values);
                     }
-                } catch (CodecException e) {
+                } catch (CodecException _) {
                     // An activation couldn't store the value either.
                 }
             }

@@ -126,7 +126,7 @@ final class StateAudit {
                     && !isPermutation(stored, encode(decoded, value))) {
                 report(ROUND_TRIP, place, value, "which changes when it is decoded");
             }
-        } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError _) {
             bytes += MAX_BYTES; // it is too large, or the application's code has failed, which must not fail the commit
         }
     }

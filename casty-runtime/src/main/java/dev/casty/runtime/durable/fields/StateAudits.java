@@ -31,7 +31,7 @@ public final class StateAudits {
     <A> void afterChange(TrackedState<A> state, A actor, List<Behavior> stack) {
         var credit = credits.get(actor.getClass()); // computeIfAbsent may lock even if the key is present
         if (credit == null) {
-            credit = credits.computeIfAbsent(actor.getClass(), any -> new AtomicInteger(INITIAL_BYTES));
+            credit = credits.computeIfAbsent(actor.getClass(), _ -> new AtomicInteger(INITIAL_BYTES));
         }
         if (credit.get() > 0) {
             credit.addAndGet(-BYTES_PER_COMMIT - new StateAudit(hazards, actor.getClass()).run(state, actor, stack));

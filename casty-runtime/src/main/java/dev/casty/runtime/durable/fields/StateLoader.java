@@ -111,7 +111,7 @@ final class StateLoader<A> {
     /** Returns the holder of a field that no tracker takes yet, because it may be migrated or the class lacks it. */
     private StoredField untracked(String name) {
         var fields = state.migration == null ? others : state.migration.fields();
-        return fields.computeIfAbsent(name, any -> new StoredField());
+        return fields.computeIfAbsent(name, _ -> new StoredField());
     }
 
     /** Loads the edits of collections, and returns the entry's signatures with any that are stored among them. */

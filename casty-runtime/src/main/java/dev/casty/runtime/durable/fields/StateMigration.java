@@ -186,7 +186,7 @@ final class StateMigration implements StoredFields {
 
     @Override
     public Unpacker take(String field, String signature) {
-        return take(field, signature, any -> {
+        return take(field, signature, _ -> {
             throw new CodecException(
                     "it was stored as edits of a collection, so it must be read as the same Map, List, Set or Deque");
         });

@@ -31,7 +31,7 @@ record StateSnapshots<A>(TrackedState<A> state) {
         for (int field = 0; field < copies.length; field++) {
             var tracker = state.fields.ifPresent(field);
             if (tracker == null) {
-                copies[field] = any -> FieldTracker.NIL;
+                copies[field] = _ -> FieldTracker.NIL;
             } else if (tracker.isStored()) {
                 copies[field] = tracker.copy(actor);
             }
@@ -50,7 +50,7 @@ record StateSnapshots<A>(TrackedState<A> state) {
             if (state.reversion == null && each.isStored()) {
                 stored.computeIfAbsent(
                         type.key(each.field).name(),
-                        any -> new StoredField(each.copy(actor).encode(state.encoder), each.signature()));
+                        _ -> new StoredField(each.copy(actor).encode(state.encoder), each.signature()));
             }
         }
         stored.remove(EntryWriter.BEHAVIORS);
@@ -82,7 +82,7 @@ record StateSnapshots<A>(TrackedState<A> state) {
         try {
             var all = state.fields.stream().map(each -> each.encodeFully(actor)).toArray(FieldChange[]::new);
             return state.encode(new StateDelta(all, state.encodeBehaviors(stack), false, false, null));
-        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+        } catch (RuntimeException _) { // from a codec, or from a @SaveState method
             return null;
         }
     }

@@ -57,7 +57,7 @@ final class StateValues {
         var walk = new StateValues();
         try {
             writer.accept(walk.out.visiting(walk::visit));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // The buffer is full, or a codec needs an actor system. The objects so far are a sample.
         }
         return walk.found;

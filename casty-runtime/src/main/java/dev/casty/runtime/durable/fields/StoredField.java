@@ -68,7 +68,7 @@ final class StoredField {
     Optional<byte[]> wholeIfPossible() {
         try {
             return Optional.of(whole());
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

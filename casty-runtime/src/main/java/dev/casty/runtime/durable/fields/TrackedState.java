@@ -154,7 +154,7 @@ final class TrackedState<A> implements StateSchema {
                 out.enter(); // only what is nested in a value is reported
                 write(stack, out.reportingNested(visitor));
             });
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             // A stack that can't be encoded has changed, and is replaced by the rollback.
         }
     }

@@ -21,7 +21,7 @@ record UncommittedChanges<A>(TrackedState<A> state) {
                 changes[each.field] = awaitsWrapper(actor, each) ? each.encodeFully(actor) : each.change(actor);
             }
             return state.encode(new StateDelta(changes, state.encodeIfChanged(stack), false, false, null));
-        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+        } catch (RuntimeException _) { // from a codec, or from a @SaveState method
             return null;
         }
     }

@@ -23,7 +23,7 @@ record UnfitValues(boolean methodFails, Map<Integer, Object> byColumn) {
                     unfit.put(column, value);
                 }
             }
-        } catch (Throwable e) { // the view must not keep an actor from being activated
+        } catch (Throwable _) { // the view must not keep an actor from being activated
             return new UnfitValues(true, Map.of());
         }
         return unfit.isEmpty() ? NONE : new UnfitValues(false, unfit);

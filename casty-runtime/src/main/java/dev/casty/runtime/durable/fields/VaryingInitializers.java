@@ -61,7 +61,7 @@ public final class VaryingInitializers {
     private static List<Variability> analysisOf(Subject subject, Class<?> actorClass) {
         return ANALYSES.get(actorClass)
                 .computeIfAbsent(
-                        subject, any -> FieldVariability.of(subject.type(), actorClass, subject.implementations()));
+                        subject, _ -> FieldVariability.of(subject.type(), actorClass, subject.implementations()));
     }
 
     /** Returns the class of each injected object, unless several have the same type. A lambda has no class file. */
@@ -90,7 +90,7 @@ public final class VaryingInitializers {
     /** Compares the encoded initial values of an instance with earlier ones. Blocks briefly for the first instance of a class. */
     Map<Integer, Evidence> compare(StateType<?> type, Map<Integer, byte[]> values) {
         var own = new Sample(values);
-        var first = samples.computeIfAbsent(type, any -> own);
+        var first = samples.computeIfAbsent(type, _ -> own);
         var otherwise = first.isComparable ? Evidence.EQUAL : Evidence.NONE;
         var evidence = new HashMap<Integer, Evidence>();
         values.forEach((field, value) -> {
@@ -110,7 +110,7 @@ public final class VaryingInitializers {
     private static void letClockAdvance() {
         try {
             Thread.sleep(ScratchInitializers.INTERVAL);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

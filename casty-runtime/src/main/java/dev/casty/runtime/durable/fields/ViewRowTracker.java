@@ -52,7 +52,7 @@ final class ViewRowTracker<A> {
     void rewrite(A actor) {
         try {
             row = new ViewRow(view, view.values(actor));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             row = ViewRow.omitted(view);
         }
         isUnwritten = true;

@@ -32,7 +32,7 @@ public final class OfflineEvents {
             var parts = new StateParts();
             parts.events().restoreFrom(events, log::apply);
             return new Entry(Entry.Kind.CHANGE, OfflineRequests.encode(parts::snapshot, wakeMillis));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null;
         }
     }

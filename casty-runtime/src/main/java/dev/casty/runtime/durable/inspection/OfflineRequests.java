@@ -35,7 +35,7 @@ public final class OfflineRequests {
     public static boolean needsTable(Supplier<StoredState> state) {
         try {
             return state.get().parts().decode(EntryWriter.REQUESTS).requests().hasRows();
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return false;
         }
     }

@@ -29,7 +29,7 @@ final class PendingWorkReader {
                     first(deliveries, each -> delivery(each, classes)),
                     first(deadLetters, each -> delivery(each, classes)),
                     omitted(reminders) + omitted(deliveries) + omitted(deadLetters));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return PendingWork.NONE; // the history's steps report the error
         }
     }

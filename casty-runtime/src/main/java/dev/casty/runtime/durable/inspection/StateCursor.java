@@ -49,7 +49,7 @@ public record StateCursor(
         var keys = unread.subList(0, Math.min(window.size(), unread.size()));
         var reads = keys.stream().map(reader).toList();
         return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-                .thenApply(any -> {
+                .thenApply(_ -> {
                     var states = new LinkedHashMap<String, List<Entry>>();
                     for (int at = 0; at < keys.size(); at++) {
                         states.put(keys.get(at), reads.get(at).join().entries());

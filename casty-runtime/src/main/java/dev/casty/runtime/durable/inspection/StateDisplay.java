@@ -102,7 +102,7 @@ public final class StateDisplay {
      */
     public static StateHistory history(
             Stored stored, @Nullable ActorType<?, ?> running, Function<String, @Nullable ActorType<?, ?>> classes) {
-        Function<String, @Nullable ActorType<?, ?>> own = running == null ? classes : any -> running;
+        Function<String, @Nullable ActorType<?, ?>> own = running == null ? classes : _ -> running;
         var state = new StoredState();
         var previews = new FieldPreviews(state);
         var steps = new ArrayList<Step>();
@@ -124,7 +124,7 @@ public final class StateDisplay {
     private static void addOmitted(Entry entry, StoredState state) {
         try {
             state.add(entry.payload());
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             // The later steps show as much of the state as could be read.
         }
     }

@@ -112,7 +112,7 @@ public final class StoredParts {
     StoredParts() {}
 
     void add(String key, EntrySlice elements) {
-        byKey.computeIfAbsent(key, any -> new Chunks()).all.add(elements);
+        byKey.computeIfAbsent(key, _ -> new Chunks()).all.add(elements);
     }
 
     /** Returns all parts, for a repair or a deletion to change. */

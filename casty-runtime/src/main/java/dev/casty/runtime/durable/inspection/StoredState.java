@@ -213,7 +213,7 @@ public final class StoredState {
             }
             keys.add(field);
             fields.putIfAbsent(field, LOST);
-            edits.computeIfAbsent(field, any -> new ArrayList<>()).add(EntrySlice.next(in, entry));
+            edits.computeIfAbsent(field, _ -> new ArrayList<>()).add(EntrySlice.next(in, entry));
             changed.add(field);
         }
         return written;

@@ -43,7 +43,7 @@ public final class JsonState {
         try {
             behavior = topmost(behaviors);
             return new QueryableState(type.name(), behavior, state.json(values, behavior == null ? null : behaviors));
-        } catch (RuntimeException e) { // only a custom codec can read these bytes
+        } catch (RuntimeException _) { // only a custom codec can read these bytes
             return new QueryableState(type.name(), behavior, null);
         }
     }

@@ -52,7 +52,7 @@ final class StateFinder {
         var away = layout.isMixed() || isSingleton ? journal.readAsync(layout.keyOf(path, home.other())) : NOTHING;
         var namesake = isSingleton ? journal.readAsync(layout.ordinaryKeyOf(path)) : NOTHING;
         return CompletableFuture.allOf(atHome, away, namesake, markerWritten())
-                .thenApply(any -> choose(path, atHome.join(), away.join(), namesake.join()));
+                .thenApply(_ -> choose(path, atHome.join(), away.join(), namesake.join()));
     }
 
     private Found choose(String path, Stored atHome, Stored away, Stored namesake) {

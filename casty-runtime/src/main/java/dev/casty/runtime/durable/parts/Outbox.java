@@ -42,7 +42,7 @@ public final class Outbox implements StatePart {
     private final List<DeliverySequence> progressed = new ArrayList<>();
     private final List<Edit> edits = new ArrayList<>();
     private boolean isUrgent;
-    private Consumer<DeliverySequence> watcher = any -> {};
+    private Consumer<DeliverySequence> watcher = _ -> {};
     private List<StoredRetry> retries = List.of();
 
     /** One element of the running handler's change, and its inverse. */

@@ -101,8 +101,8 @@ public final class Placeholders {
                     out.packArrayHeader(1);
                     placeholder(elements.element(), number, depth + 1).writeTo(out);
                 });
-            case TypeShape.Elements elements -> RawValue.of(out -> out.packArrayHeader(0));
-            case TypeShape.Entries entries -> RawValue.of(out -> out.packMapHeader(0));
+            case TypeShape.Elements _ -> RawValue.of(out -> out.packArrayHeader(0));
+            case TypeShape.Entries _ -> RawValue.of(out -> out.packMapHeader(0));
             case Composite record
             when !record.isSealed() && depth < MAX_DEPTH -> {
                 var parts = new LinkedHashMap<String, RawValue>();

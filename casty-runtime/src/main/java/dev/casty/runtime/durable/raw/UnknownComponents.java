@@ -189,7 +189,7 @@ public final class UnknownComponents {
         var before = stored.children();
         var unpaired = new HashMap<ByteBuffer, Queue<Integer>>();
         for (int i = 0; i < before.size(); i += width) {
-            unpaired.computeIfAbsent(position(type, before.get(i)), any -> new ArrayDeque<>())
+            unpaired.computeIfAbsent(position(type, before.get(i)), _ -> new ArrayDeque<>())
                     .add(i);
         }
         var children = next.children();

@@ -42,9 +42,9 @@ final class ScheduleActor {
     void onResult(Result<?> result, Context ctx) {
         var time = progress.lastRun().orElseThrow();
         switch (result) {
-            case Result.Done<?> done -> {}
+            case Result.Done<?> _ -> {}
             case Result.Refused<?> refused -> services.refused(name, time, "it was refused: " + refused.reason());
-            case Result.Unknown<?> unknown -> services.refused(name, time, "its call has ended without a result");
+            case Result.Unknown<?> _ -> services.refused(name, time, "its call has ended without a result");
         }
         advance(ctx);
     }

@@ -54,7 +54,7 @@ final class ScheduleMonitor {
         long number = ++request;
         if (!isClosed) {
             platform.callbacks().execute(() -> {
-                var unused = actor.ensure().whenComplete((answer, cause) -> answered(number, answer, cause));
+                var _ = actor.ensure().whenComplete((answer, cause) -> answered(number, answer, cause));
             });
         }
     }

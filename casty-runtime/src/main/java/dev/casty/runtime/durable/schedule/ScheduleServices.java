@@ -23,7 +23,7 @@ final class ScheduleServices {
 
     /** Reports a run that has ended without success. */
     void refused(String name, Instant time, String reason) {
-        refusals.computeIfAbsent(name, any -> new LongAdder()).increment();
+        refusals.computeIfAbsent(name, _ -> new LongAdder()).increment();
         events.warn(
                 ScheduleServices.class,
                 "The run of the schedule " + name + " for " + time + " is not repeated, because " + reason

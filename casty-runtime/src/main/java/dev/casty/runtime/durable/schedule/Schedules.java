@@ -65,7 +65,7 @@ public final class Schedules {
         for (var name : declared.names().stream().filter(selected).toList()) {
             actorOf(name)
                     .ifPresent(
-                            actor -> monitors.computeIfAbsent(name, any -> new ScheduleMonitor(name, actor, platform)));
+                            actor -> monitors.computeIfAbsent(name, _ -> new ScheduleMonitor(name, actor, platform)));
         }
         gate.whenOpen(this::check);
         return declared.names();

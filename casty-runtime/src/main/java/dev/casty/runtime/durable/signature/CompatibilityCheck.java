@@ -79,13 +79,13 @@ final class CompatibilityCheck {
     /** Compares two types that have no corresponding parts. */
     private static boolean isReadableAsWhole(TypeShape written, TypeShape read) {
         return switch (read) {
-            case Unknown any -> true;
+            case Unknown _ -> true;
             case Encoded codec -> !(written instanceof Encoded) || written.equals(codec);
             case Scalar value -> written instanceof Scalar other && isReadable(other, value);
             case Elements elements ->
                 isBytes(written) && elements.element() instanceof Scalar value && value.isIn(NUMBERS);
-            case Entries entries -> false;
-            case Composite parts -> false;
+            case Entries _ -> false;
+            case Composite _ -> false;
         };
     }
 

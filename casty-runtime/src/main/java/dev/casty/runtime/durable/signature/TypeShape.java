@@ -22,7 +22,7 @@ public sealed interface TypeShape {
             case Entries(var key, var value) -> "Map<" + label(key) + ", " + label(value) + ">";
             case Composite parts -> parts.isSealed() ? "sealed type" : "record";
             case Encoded(var codec) -> "the output of " + codec;
-            case Unknown any -> "anything";
+            case Unknown _ -> "anything";
         };
     }
 
@@ -38,8 +38,8 @@ public sealed interface TypeShape {
             case Entries entries -> mayContainRefs(entries.key(), visited) || mayContainRefs(entries.value(), visited);
             case Composite parts ->
                 visited.add(parts) && parts.byName().values().stream().anyMatch(each -> mayContainRefs(each, visited));
-            case Encoded custom -> true;
-            case Unknown any -> true;
+            case Encoded _ -> true;
+            case Unknown _ -> true;
         };
     }
 
@@ -137,7 +137,7 @@ public sealed interface TypeShape {
         }
 
         void mark(String name, Mark mark) {
-            marked.computeIfAbsent(mark, any -> new HashSet<>()).add(name);
+            marked.computeIfAbsent(mark, _ -> new HashSet<>()).add(name);
         }
     }
 }

@@ -18,7 +18,7 @@ public final class DependencyCheck {
 
     /** Logs the missing dependencies, or throws {@link IllegalStateException} if they are required. */
     public static void check(String system, Provisions provisions) {
-        check(system, provisions, any -> true);
+        check(system, provisions, _ -> true);
     }
 
     /** Like {@link #check(String, Provisions)}, for a node that hosts only the classes with some roles. */

@@ -36,7 +36,7 @@ public final class Release implements OtherRelease {
             var words = line.split(" ", 3);
             if (words.length == 3 && (words[0].equals(STEP) || words[0].equals(RETIRED))) {
                 var step = new Step(words[1], words[0].equals(RETIRED));
-                steps.computeIfAbsent(words[2], any -> new ArrayList<>()).add(step);
+                steps.computeIfAbsent(words[2], _ -> new ArrayList<>()).add(step);
             } else {
                 classes.add(line);
             }

@@ -65,6 +65,6 @@ final class RawElements {
     }
 
     private boolean takeRemoval(Bytes element) {
-        return removals.remove(element, 1) || removals.computeIfPresent(element, (any, count) -> count - 1) != null;
+        return removals.remove(element, 1) || removals.computeIfPresent(element, (_, count) -> count - 1) != null;
     }
 }

@@ -166,9 +166,9 @@ final class HeldState {
 
     private static boolean mustRestOnStoredState(StepResult result) {
         return switch (result) {
-            case Failed failed -> true;
+            case Failed _ -> true;
             case Confirmed confirmed -> confirmed.entries().isEmpty();
-            case StepResult.Replied replied -> false;
+            case StepResult.Replied _ -> false;
         };
     }
 

@@ -32,7 +32,7 @@ public final class LookupRequest implements RuntimeRequest {
         var result = isStarted || lookups == null ? null : lookups.startAhead(id);
         if (result != null) {
             isStarted = true;
-            var unused = result.whenComplete((row, failure) -> ask.complete(failure == null));
+            var _ = result.whenComplete((row, failure) -> ask.complete(failure == null));
         }
         return isStarted;
     }

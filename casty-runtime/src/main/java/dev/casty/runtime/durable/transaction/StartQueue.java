@@ -131,7 +131,7 @@ final class StartQueue {
     }
 
     private Lane laneOf(String path) {
-        return byParticipant.computeIfAbsent(path, any -> new Lane(MIN_PER_PARTICIPANT, waits.nanoTime()));
+        return byParticipant.computeIfAbsent(path, _ -> new Lane(MIN_PER_PARTICIPANT, waits.nanoTime()));
     }
 
     private void adaptSoon() {

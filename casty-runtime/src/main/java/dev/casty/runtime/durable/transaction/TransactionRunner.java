@@ -46,7 +46,7 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
 
     @Override
     public TransactionBuilder once(String requestId) {
-        var unused = OnceKey.of(requestId); // validates it
+        var _ = OnceKey.of(requestId); // validates it
         return new TransactionRunner(transactions, participants, requestId, limit);
     }
 

@@ -18,7 +18,7 @@ record Waits(Platform platform) {
         }
         var thread = Thread.currentThread();
         Runnable wakeUp = () -> platform.dispatcher().unpark(thread);
-        var unused = future.whenComplete((result, failure) -> WakeUpBatch.wake(wakeUp));
+        var _ = future.whenComplete((result, failure) -> WakeUpBatch.wake(wakeUp));
         var timeout = new Timeout(deadlineNanos - nanoTime(), wakeUp);
         if (thread.isVirtual()) {
             // A timed park would make the JDK wake a timer thread, which costs more than a step.
@@ -36,7 +36,7 @@ record Waits(Platform platform) {
     private static final class Timeout implements Expiring {
         private final long nanos;
         private final Runnable wakeUp;
-        private Slots slots = any -> {};
+        private Slots slots = _ -> {};
         private int index;
 
         Timeout(long nanos, Runnable wakeUp) {

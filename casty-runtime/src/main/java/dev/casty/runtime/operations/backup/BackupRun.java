@@ -91,8 +91,7 @@ final class BackupRun {
 
     /** Returns the responsive nodes that have journals, so that no journal is paused in vain. */
     private List<String> findJournals() {
-        var probes =
-                client.ask(client.nodes(), any -> new CutRequest(Step.PROBE, 0), Probe::parse, PROBE_TIMEOUT_NANOS);
+        var probes = client.ask(client.nodes(), _ -> new CutRequest(Step.PROBE, 0), Probe::parse, PROBE_TIMEOUT_NANOS);
         Optional.ofNullable(peers).flatMap(BackupPeers::refusal).ifPresent(reason -> {
             throw new UnsupportedOperationException(reason);
         });

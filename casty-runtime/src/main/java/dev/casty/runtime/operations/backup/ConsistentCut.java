@@ -49,11 +49,10 @@ record ConsistentCut(long id, SortedMap<String, Segments> journals, SortedMap<St
         long timeoutNanos =
                 isAlone ? BackupRun.READ_TIMEOUT_NANOS : client.local().maxPauseNanos() / 2;
         try {
-            var paused =
-                    client.ask(nodes, any -> new CutRequest(Step.PAUSE, id), ConsistentCut::segments, timeoutNanos);
+            var paused = client.ask(nodes, _ -> new CutRequest(Step.PAUSE, id), ConsistentCut::segments, timeoutNanos);
             var resumed = client.ask(
                     nodes,
-                    any -> new CutRequest(Step.RESUME, id),
+                    _ -> new CutRequest(Step.RESUME, id),
                     answer -> CutRequest.reader(answer).unpackBoolean(),
                     BackupRun.PROBE_TIMEOUT_NANOS);
             var leftOut = new TreeMap<>(resumed.failures());

@@ -90,8 +90,7 @@ record CutClient(
     void await(CompletableFuture<?> future, long nanos) {
         var thread = Thread.currentThread();
         if (!future.isDone()) {
-            var unused =
-                    future.whenComplete((any, failure) -> platform.dispatcher().unpark(thread));
+            var _ = future.whenComplete((_, failure) -> platform.dispatcher().unpark(thread));
         }
         long deadline = platform.clock().nanoTime() + nanos;
         for (long left = nanos; ; left = deadline - platform.clock().nanoTime()) {

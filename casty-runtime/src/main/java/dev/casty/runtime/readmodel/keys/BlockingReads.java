@@ -31,8 +31,7 @@ public record BlockingReads(Platform platform, Duration timeout) {
 
     private void park(CompletableFuture<?> read) {
         var thread = Thread.currentThread();
-        var unused =
-                read.whenComplete((result, failure) -> platform.dispatcher().unpark(thread));
+        var _ = read.whenComplete((result, failure) -> platform.dispatcher().unpark(thread));
         long deadline = platform.clock().nanoTime() + Timers.nanos(timeout);
         while (!read.isDone()) {
             long remaining = deadline - platform.clock().nanoTime();

@@ -62,7 +62,7 @@ final class ViewScan implements ViewStore {
     private void scan(Request request, Consumer<Match> matches) {
         var key = request.key();
         var failures = new TreeMap<String, RowFailure>();
-        new JournalKeys(key, journal, scope, any -> true, reads).forEachState((name, entries) -> {
+        new JournalKeys(key, journal, scope, _ -> true, reads).forEachState((name, entries) -> {
             try {
                 offer(request.selection(), scope + name, request.rows().rowOf(key, scope + name, entries), matches);
             } catch (RowFailure e) {

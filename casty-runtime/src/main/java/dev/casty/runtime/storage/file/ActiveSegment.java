@@ -265,7 +265,7 @@ final class ActiveSegment {
         lastCrc = crcBefore;
         try {
             zeroRemains(segment, batchOffset);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The next batch zeroes the remains.
             dirtyEnd = Math.max(dirtyEnd, batchOffset + bytes);
         }

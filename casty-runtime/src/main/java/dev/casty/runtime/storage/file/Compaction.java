@@ -136,7 +136,7 @@ final class Compaction {
                     bytes += position.length();
                 }
             }
-        } catch (DamagedRecordException e) {
+        } catch (DamagedRecordException _) {
             // The damaged record may be superseded. Fall back to scanning the index for the live ones, which is slower.
             current = fromIndex(cursor.window());
         }

@@ -24,8 +24,8 @@ final class FileCut implements JournalCut {
         try {
             long deadline = System.nanoTime() + maxNanos;
             extent.complete(writer.pin(this));
-            boolean unused = resumed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+            boolean _ = resumed.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
             // Only closing the journal ends its thread.
         } catch (RuntimeException | Error e) {
             fail(e);
@@ -65,6 +65,6 @@ final class FileCut implements JournalCut {
     @Override
     public void close() {
         resume();
-        var unused = log.submitQuery(() -> writer.unpin(this));
+        var _ = log.submitQuery(() -> writer.unpin(this));
     }
 }

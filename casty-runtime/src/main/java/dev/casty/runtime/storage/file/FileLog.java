@@ -148,7 +148,7 @@ public final class FileLog implements CommitJournal, Scrubbing, Cutting {
             LoggerFactory.getLogger(FileLog.class)
                     .warn(
                             "{} is missing, and so is probably {}, with the newest changes. Actors continue from older"
-                                + " states. To recover those changes, stop the system and restore the whole directory",
+                                    + " states. To recover those changes, stop the system and restore the whole directory",
                             storage.describe(SyncMark.NAME),
                             storage.describe(Segment.name(next)));
         }
@@ -325,7 +325,7 @@ public final class FileLog implements CommitJournal, Scrubbing, Cutting {
     private static boolean hasStackSpace() {
         try {
             return recurse(FRAMES_NEEDED) == 0;
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError _) {
             return false;
         }
     }
@@ -354,7 +354,7 @@ public final class FileLog implements CommitJournal, Scrubbing, Cutting {
         guarded(writer::close);
         try {
             lockFile.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The lock is released when the process exits.
         }
     }

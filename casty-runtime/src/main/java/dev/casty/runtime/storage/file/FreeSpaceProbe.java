@@ -19,7 +19,7 @@ final class FreeSpaceProbe {
             file.write(ByteBuffer.allocate(bytes), 0);
             file.force();
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         } finally {
             delete(storage);
@@ -29,7 +29,7 @@ final class FreeSpaceProbe {
     private static void delete(Storage storage) {
         try {
             storage.delete(FILE);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The next probe overwrites the file.
         }
     }

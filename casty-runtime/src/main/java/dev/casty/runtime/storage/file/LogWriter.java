@@ -266,7 +266,7 @@ final class LogWriter {
                 // Not after every batch: this may remove keys, and an append that spans batches still holds its key.
                 deletions.forEach(index::recordDeletion);
                 deletions.clear();
-            } catch (JournalFullException e) {
+            } catch (JournalFullException _) {
                 // The affected receipts have already been failed.
             } catch (IOException e) {
                 fail(e);
@@ -390,7 +390,7 @@ final class LogWriter {
             } else if (canFillSpare()) {
                 spare.fill(active.nextNumber());
             }
-        } catch (JournalFullException e) {
+        } catch (JournalFullException _) {
             // Already logged. Appends fail only once the last segment is full too.
         } catch (IOException e) {
             fail(e);
@@ -450,7 +450,7 @@ final class LogWriter {
                 if (spare.isFull()) {
                     spare.fill(active.nextNumber());
                 }
-            } catch (JournalFullException e) {
+            } catch (JournalFullException _) {
                 // The disk is still full.
             } catch (IOException e) {
                 fail(e);
@@ -466,7 +466,7 @@ final class LogWriter {
             if (failure == null) {
                 active.writeClose();
             }
-        } catch (JournalFullException e) {
+        } catch (JournalFullException _) {
             // Without a close record, the next start recovers as it would after a crash.
         } catch (IOException e) {
             Log.LOG.error("{}", fail(e).getMessage());

@@ -37,7 +37,7 @@ final class ReceiptNotifier {
                     "A journal receipt threw an exception; the journal and other receipts are not affected."
                             + " Report this as a bug in Casty",
                     thrown);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | Error _) {
             // Logging failed too, probably for lack of memory.
         }
     }

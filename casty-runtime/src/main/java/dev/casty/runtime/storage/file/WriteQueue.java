@@ -134,8 +134,8 @@ final class WriteQueue {
     @SuppressWarnings("WaitNotInLoop") // the caller loops
     private void awaitWhileIdle() {
         try {
-            long unused = hasWork.awaitNanos(FileWatch.IDLE_INTERVAL_NANOS);
-        } catch (InterruptedException e) {
+            long _ = hasWork.awaitNanos(FileWatch.IDLE_INTERVAL_NANOS);
+        } catch (InterruptedException _) {
             // Only closing the journal ends its thread.
         }
     }

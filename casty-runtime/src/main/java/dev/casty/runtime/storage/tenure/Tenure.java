@@ -159,7 +159,7 @@ public final class Tenure {
         if (pin == Pin.NONE) {
             pinned.remove(key);
         } else {
-            pinned.computeIfAbsent(key, any -> new Pinned(path.hashCode(), isFinishing)).isFinishing = isFinishing;
+            pinned.computeIfAbsent(key, _ -> new Pinned(path.hashCode(), isFinishing)).isFinishing = isFinishing;
         }
     }
 

@@ -186,7 +186,7 @@ class FutureAskChainTest {
 
     @Test
     void toCompletableFutureCountsAsACallback() {
-        var unused = ask.future().toCompletableFuture();
+        var _ = ask.future().toCompletableFuture();
 
         ask.complete("reply");
 
@@ -285,6 +285,6 @@ class FutureAskChainTest {
     @SuppressWarnings("unchecked") // the reply is not null here
     private void chain(Chain chain) {
         CompletableFuture<? extends @Nullable Object> future = ask.future();
-        var unused = chain.method.apply((CompletableFuture<Object>) future, () -> called.add("callback"));
+        var _ = chain.method.apply((CompletableFuture<Object>) future, () -> called.add("callback"));
     }
 }

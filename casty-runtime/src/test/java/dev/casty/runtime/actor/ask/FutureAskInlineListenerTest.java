@@ -119,7 +119,7 @@ class FutureAskInlineListenerTest {
     @Test
     void aListenerIsRejectedIfThereIsACallback() {
         var other = new FutureAsk("question", new FakeActor("/a"), new FakeSystem(events, callbacks::add));
-        var unused = other.future().thenApply(reply -> reply);
+        var _ = other.future().thenApply(reply -> reply);
 
         assertThat(((FutureAsk.Reply) other.future()).continueWith(new RecordingListener()))
                 .isFalse();
@@ -143,7 +143,7 @@ class FutureAskInlineListenerTest {
 
     @Test
     void aFailureIsReportedOnceDespiteALaterCallback() {
-        var unused = future.copy();
+        var _ = future.copy();
 
         ask.fail(() -> new ActorStoppedException("stopped", null));
         runCallbacks();

@@ -105,7 +105,7 @@ class FutureAskRaceTest {
                         cancelled.incrementAndGet();
                     }
                     // Must work whichever side has won.
-                    var unused = future.toCompletableFuture();
+                    var _ = future.toCompletableFuture();
                 },
                 true);
 

@@ -270,7 +270,7 @@ class LinkedQueueTest {
     private void produceAndConsume(int producer, CountDownLatch start, Drained seen) {
         try {
             start.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return;
         }
         for (int number = 0; number < PER_PRODUCER; number++) {
@@ -315,7 +315,7 @@ class LinkedQueueTest {
     private void produce(int producer, CountDownLatch start) {
         try {
             start.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return;
         }
         for (int number = 0; number < PER_PRODUCER; number++) {

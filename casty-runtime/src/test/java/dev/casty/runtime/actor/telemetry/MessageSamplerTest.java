@@ -28,7 +28,7 @@ final class MessageSamplerTest {
     }
 
     private long taken(Class<?> actor) {
-        return IntStream.range(0, 600).filter(i -> samples.take(actor)).count();
+        return IntStream.range(0, 600).filter(_ -> samples.take(actor)).count();
     }
 
     private static final class Periods implements Scheduler {

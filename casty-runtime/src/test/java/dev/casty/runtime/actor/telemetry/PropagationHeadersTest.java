@@ -19,7 +19,7 @@ class PropagationHeadersTest {
 
     @Test
     void headersBeyondTheLimitAreDropped() {
-        headers.add(IntStream.range(0, 100).boxed().collect(Collectors.toMap(each -> "name" + each, each -> "text")));
+        headers.add(IntStream.range(0, 100).boxed().collect(Collectors.toMap(each -> "name" + each, _ -> "text")));
         assertThat(headers.all()).hasSize(PropagationHeaders.MAX_HEADERS);
     }
 }

@@ -429,7 +429,7 @@ class EscapeAnalysisTest {
             try {
                 items = new ArrayList<>();
                 Integer.parseInt(number);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 Outside.keep(items);
             }
         }

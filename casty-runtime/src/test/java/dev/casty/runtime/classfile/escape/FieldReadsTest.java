@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FieldReadsTest {
     /** None of its code is run. */
     static final class Till {
-        Consumer<Long> service = any -> {};
+        Consumer<Long> service = _ -> {};
         long balance;
 
         void forwards(long amount) {

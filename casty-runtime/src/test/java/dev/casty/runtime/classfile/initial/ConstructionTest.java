@@ -177,7 +177,7 @@ class ConstructionTest {
             super(key);
             try {
                 check.run();
-            } catch (IllegalStateException e) {
+            } catch (IllegalStateException _) {
                 unknownByCatch = "failed";
             }
         }

@@ -100,7 +100,7 @@ class PackedMapTest {
     private void changeAndRollBack(Random random, long now) {
         Deque<Runnable> undo = new ArrayDeque<>();
         for (var key :
-                IntStream.range(0, 4).mapToObj(any -> key(random)).distinct().toList()) {
+                IntStream.range(0, 4).mapToObj(_ -> key(random)).distinct().toList()) {
             var old = model.get(key);
             if (old == null) {
                 map.put(key, new Answer(now, "new", true));

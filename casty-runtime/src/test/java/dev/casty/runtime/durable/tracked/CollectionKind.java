@@ -97,10 +97,10 @@ record CollectionKind<T>(
 
     private static Map<Object, Object> like(Map<Object, Object> empty) {
         return switch (empty) {
-            case LinkedHashMap<Object, Object> any -> new LinkedHashMap<>();
-            case HashMap<Object, Object> any -> new HashMap<>(CAPACITY);
+            case LinkedHashMap<Object, Object> _ -> new LinkedHashMap<>();
+            case HashMap<Object, Object> _ -> new HashMap<>(CAPACITY);
             case TreeMap<Object, Object> tree -> new TreeMap<>(tree.comparator());
-            case ConcurrentHashMap<Object, Object> any -> new ConcurrentHashMap<>(CAPACITY);
+            case ConcurrentHashMap<Object, Object> _ -> new ConcurrentHashMap<>(CAPACITY);
             default -> new ConcurrentSkipListMap<>();
         };
     }

@@ -137,13 +137,13 @@ final class OrderedCalls {
 
     private static Operations<?> operationsOf(Object view) {
         return switch (view) {
-            case NavigableMap<?, ?> any -> NAVIGABLE_MAP;
-            case SequencedMap<?, ?> any -> SEQUENCED_MAP;
-            case NavigableSet<?> any -> NAVIGABLE_SET;
-            case SequencedSet<?> any -> SEQUENCED_SET;
-            case Set<?> any -> Calls.SET;
-            case Deque<?> any -> LINKED_LIST;
-            case SequencedCollection<?> any -> SEQUENCED;
+            case NavigableMap<?, ?> _ -> NAVIGABLE_MAP;
+            case SequencedMap<?, ?> _ -> SEQUENCED_MAP;
+            case NavigableSet<?> _ -> NAVIGABLE_SET;
+            case SequencedSet<?> _ -> SEQUENCED_SET;
+            case Set<?> _ -> Calls.SET;
+            case Deque<?> _ -> LINKED_LIST;
+            case SequencedCollection<?> _ -> SEQUENCED;
             default -> Calls.COLLECTION;
         };
     }
@@ -171,7 +171,7 @@ final class OrderedCalls {
         var bytes = new ByteArrayOutputStream();
         try (var out = new ObjectOutputStream(bytes)) {
             out.writeObject(collection);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "not serializable";
         }
         try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {

@@ -38,7 +38,7 @@ final class RandomArguments {
 
     /** Never passes a collection to itself, because the JDK's default reversed views handle that differently. */
     RandomArguments withoutTarget() {
-        return new RandomArguments(random, each -> element(), false);
+        return new RandomArguments(random, _ -> element(), false);
     }
 
     static Object number(Random random) {

@@ -204,7 +204,7 @@ class TrackedCollectionTest {
         assertThatThrownBy(() -> list.remove(0)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> list.add(1, 1)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(fixed::clear).isInstanceOf(UnsupportedOperationException.class);
-        assertThatThrownBy(() -> fixed.removeIf(each -> true)).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> fixed.removeIf(_ -> true)).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(deque::pop).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> deque.push(null)).isInstanceOf(NullPointerException.class);
         deque.poll();
@@ -295,7 +295,7 @@ class TrackedCollectionTest {
         var tree = TrackedCollection.ofMap(new TreeMap<>(prices), Codecs.BIG_DECIMAL, Codecs.STRING);
         tree.put(new BigDecimal("1"), "uno");
         tree.remove(new BigDecimal("2"));
-        tree.merge(new BigDecimal("3"), "", (before, none) -> null);
+        tree.merge(new BigDecimal("3"), "", (before, _) -> null);
         tree.keySet().remove(new BigDecimal("4"));
         tree.entrySet().remove(Map.entry(new BigDecimal("5"), "five"));
 

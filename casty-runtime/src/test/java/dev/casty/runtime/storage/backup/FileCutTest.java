@@ -69,7 +69,7 @@ class FileCutTest {
     }
 
     private void write(int times) {
-        IntStream.range(0, times).mapToObj(any -> write()).toList().forEach(CompletableFuture::join);
+        IntStream.range(0, times).mapToObj(_ -> write()).toList().forEach(CompletableFuture::join);
     }
 
     private Map<String, Stored> copy(JournalCut cut) throws IOException {

@@ -63,7 +63,7 @@ class DeletedKeysTest {
     private void run(OpenJournal journal, SplittableRandom random) {
         for (int i = 0; i < ENTRIES; i++) {
             var key = "/" + random.nextInt(KEYS);
-            var history = histories.computeIfAbsent(key, any -> new History());
+            var history = histories.computeIfAbsent(key, _ -> new History());
             boolean delete = random.nextInt(4) == 0
                     && !history.after(history.done.size()).isEmpty();
             var text = key + " " + i + " " + "x".repeat(random.nextInt(150));

@@ -98,7 +98,7 @@ class DrainingCallerTest {
             @Override
             public boolean complete(Thread thread) {
                 var first = append("/b", 2 * number);
-                var unused = append("/c", number).thenCombine(first, (one, other) -> both.complete(null));
+                var _ = append("/c", number).thenCombine(first, (one, other) -> both.complete(null));
                 return super.complete(thread);
             }
         });
@@ -159,7 +159,7 @@ class DrainingCallerTest {
             if (depth > 0) {
                 helpDeeper(depth + 1, wanted, safe);
             }
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError _) {
             // Expected: this ends the recursion.
         }
     }

@@ -117,7 +117,7 @@ class PoolGuaranteeTest {
                 space.acquire();
                 var task = tally.task(job, job % 499, ctx -> {});
                 replies.add(pool.askAsync(new WorkerOp.Perform(task), PATIENCE));
-                var unused = replies.getLast().whenComplete((reply, failure) -> space.release());
+                var _ = replies.getLast().whenComplete((reply, failure) -> space.release());
             }
             space.acquire(Worker.QUEUE);
         }

@@ -192,7 +192,7 @@ class RolesTest {
             scene.join(Set.of("gpu"));
             var replies = new ArrayList<CompletableFuture<Integer>>();
 
-            var unused = scene.cluster.leaveAsync(GPU);
+            var _ = scene.cluster.leaveAsync(GPU);
             for (int i = 0; i < 100; i++) {
                 replies.add(RendererRef.of(scene.client(), "scene-" + i).askAsync(new RendererOp.Render()));
                 scene.cluster.advance(Duration.ofNanos(100_000));

@@ -40,7 +40,7 @@ public record Checker(Selection selection) {
 
     /** Runs a program and returns its violations of the selected kinds. */
     public List<Violation> check(Program program) {
-        return check(program, any -> {});
+        return check(program, _ -> {});
     }
 
     /** Like {@link #check(Program)}, and passes the trace to an observer unless the run fails. */
@@ -63,7 +63,7 @@ public record Checker(Selection selection) {
     }
 
     private static List<Violation> find(Program program, Set<Kind> awaited, Kind kind) {
-        return run(program, awaited, any -> {}).stream()
+        return run(program, awaited, _ -> {}).stream()
                 .filter(each -> each.kind() == kind)
                 .toList();
     }

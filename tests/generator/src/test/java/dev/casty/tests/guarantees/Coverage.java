@@ -28,7 +28,7 @@ final class Coverage {
         var deployments = trace.all(Deployed.class).stream().map(Deployed::how).toList();
         var effects = trace.all(Effect.class);
         count("seconds", trace.end().millis() / 1_000);
-        countIf("deployments", deployments, any -> true);
+        countIf("deployments", deployments, _ -> true);
         countIf("rolling deployments", deployments, each -> !each.atOnce());
         countIf("migrating deployments", deployments, each -> each.release() == Release.MIGRATING);
         countIf("rollbacks", deployments, each -> each.release() == Release.FIRST);

@@ -95,7 +95,7 @@ public final class LongRun {
             var seen = EnumSet.noneOf(Kind.class);
             for (var violation : checker.check(program, coverage::add)) {
                 if (seen.add(violation.kind())) {
-                    findings.computeIfAbsent(violation.kind(), any -> new ArrayList<>())
+                    findings.computeIfAbsent(violation.kind(), _ -> new ArrayList<>())
                             .add(new Finding(program, violation));
                 }
             }

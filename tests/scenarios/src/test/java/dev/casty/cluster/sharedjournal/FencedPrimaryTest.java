@@ -65,7 +65,7 @@ class FencedPrimaryTest {
     }
 
     private FencedPrimary begin(long epoch) {
-        var states = new SharedStateStore(journal.openShared(), new DirectLoop(), any -> {});
+        var states = new SharedStateStore(journal.openShared(), new DirectLoop(), _ -> {});
         var owner = new FencedPrimary(CART.shard(), epoch, states, new DirectLoop(), new RecordingEffects());
         owner.start();
         return owner;

@@ -142,7 +142,7 @@ class BackupSeedsTest {
         private void transfer() {
             long id = ++lastId;
             assertThat(id).as("the number of transfers").isLessThan(20_000);
-            var unused = Bank.transfer(site.node(anyNode()), id, random).thenRun(() -> acknowledged.add(id));
+            var _ = Bank.transfer(site.node(anyNode()), id, random).thenRun(() -> acknowledged.add(id));
             site.cluster.advance(Duration.ofMillis(random.nextInt(1, 20)));
         }
 

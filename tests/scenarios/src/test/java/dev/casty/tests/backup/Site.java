@@ -117,7 +117,7 @@ final class Site {
     }
 
     private Queue<MemoryJournal> restoreDisks(BackupResult backup) {
-        var disks = backup.nodes().stream().map(any -> new MemoryJournal()).toList();
+        var disks = backup.nodes().stream().map(_ -> new MemoryJournal()).toList();
         var targets = disks.stream().map(MemoryJournal::open).toList();
         var now = node(0).clock().instant();
         try {

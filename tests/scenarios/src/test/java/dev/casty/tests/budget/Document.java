@@ -56,7 +56,7 @@ final class Document {
     @OnStart
     void start(DocumentContext ctx) {
         if (source >= 0) {
-            var unused = DocumentRef.of(ctx, source).ask(new Read());
+            var _ = DocumentRef.of(ctx, source).ask(new Read());
         }
     }
 
@@ -102,13 +102,13 @@ final class Document {
 
     @On
     void sign(Sign order, ReplyTo<Boolean> replyTo) {
-        var unused = APPROVAL.thenAccept(replyTo::send);
+        var _ = APPROVAL.thenAccept(replyTo::send);
     }
 
     @On
     void countersign(Countersign order, ReplyTo<Boolean> replyTo) {
         signers.add(replyTo);
-        var unused = SECOND_APPROVAL.thenAccept(replyTo::send);
+        var _ = SECOND_APPROVAL.thenAccept(replyTo::send);
     }
 
     @On

@@ -226,7 +226,7 @@ class MemoryBudgetTest {
     void anAskDoesNotTimeOutWhileEvictionsAreStuck() {
         simulate(simulation -> {
             write(simulation.memoryBudget(1).system(), 0, 100);
-            var unused = DocumentRef.of(simulation.system(), 100).askAsync(new Document.AwaitReview());
+            var _ = DocumentRef.of(simulation.system(), 100).askAsync(new Document.AwaitReview());
             simulation.advance(ofMillis(100));
 
             var replies = readAtOnce(simulation.system(), 100, ofMillis(50));

@@ -118,7 +118,7 @@ class OutageTest {
     void theActivationsForRetriesDoNotReplaceTheMessageOfAReminder() {
         simulate(simulation -> {
             var reservation = ReservationRef.of(simulation.memoryBudget(1).system(), 0);
-            var unused = reservation.askAsync(new Reservation.Place());
+            var _ = reservation.askAsync(new Reservation.Place());
             reservation.ask(new Reservation.Confirm());
 
             simulation.advance(Reservation.TIME.dividedBy(2).plusSeconds(1));

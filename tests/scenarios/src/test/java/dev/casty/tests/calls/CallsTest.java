@@ -241,7 +241,7 @@ class CallsTest {
     void aFakeAnswersCalls() {
         var fake = simulation
                 .fake("wallet", WalletRef.class)
-                .answer(Wallet.Credit.class, each -> 7)
+                .answer(Wallet.Credit.class, _ -> 7)
                 .ignore(Wallet.Hold.class);
         payer().ask(new Payer.Run(fake.ref(), List.of(Step.CREDIT, Step.HOLD)));
 

@@ -150,7 +150,7 @@ class DeclaredRefusalsTest {
 
     private static List<SystemEvent> recordEvents(ActorSystem system) {
         var events = new CopyOnWriteArrayList<SystemEvent>();
-        var unused = system.events().subscribe(SystemEvent.class, events::add);
+        var _ = system.events().subscribe(SystemEvent.class, events::add);
         return events;
     }
 

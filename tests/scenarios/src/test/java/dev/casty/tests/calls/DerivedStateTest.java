@@ -190,7 +190,7 @@ class DerivedStateTest {
     void aReplacementIsNotReportedAndCreatesNoActor() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var events = new CopyOnWriteArrayList<SystemEvent>();
-            var unused = simulation.system().events().subscribe(SystemEvent.class, events::add);
+            var _ = simulation.system().events().subscribe(SystemEvent.class, events::add);
             var bank = PiggyBankRef.of(simulation.system(), "1");
 
             for (int round = 0; round < 20; round++) {

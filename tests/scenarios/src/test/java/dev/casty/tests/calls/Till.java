@@ -92,7 +92,7 @@ final class Till {
             case FAIL_STAGE_LATER -> {
                 later = new CompletableFuture<>();
                 ctx.schedule(Duration.ofMillis(1), new Fail());
-                return later.thenApply(any -> {
+                return later.thenApply(_ -> {
                     throw refusal;
                 });
             }
@@ -109,7 +109,7 @@ final class Till {
     @On
     void defer(Defer order, ReplyTo<Long> caller, TillContext ctx) {
         later = new CompletableFuture<>();
-        var unused = later.thenRun(() -> caller.fail(refusal()));
+        var _ = later.thenRun(() -> caller.fail(refusal()));
         ctx.schedule(Duration.ofMillis(1), new Fail());
     }
 
@@ -124,7 +124,7 @@ final class Till {
         sales++;
         last = sale.item();
         items.add(sale.item());
-        byItem.computeIfAbsent("all", any -> new ArrayList<>()).add(sales);
+        byItem.computeIfAbsent("all", _ -> new ArrayList<>()).add(sales);
     }
 
     @On

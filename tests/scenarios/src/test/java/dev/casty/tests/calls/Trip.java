@@ -44,9 +44,9 @@ final class Trip {
                     answer(true);
                 }
             }
-            case Result.Refused<Integer> refused -> cancel(call.trip(), numbers.size(), ctx);
+            case Result.Refused<Integer> _ -> cancel(call.trip(), numbers.size(), ctx);
             // The last step may have taken effect, so it is canceled too.
-            case Result.Unknown<Integer> unknown -> cancel(call.trip(), numbers.size() + 1, ctx);
+            case Result.Unknown<Integer> _ -> cancel(call.trip(), numbers.size() + 1, ctx);
         }
     }
 

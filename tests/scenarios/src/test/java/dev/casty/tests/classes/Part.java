@@ -187,7 +187,7 @@ final class Part {
         // An operation is repeated to make it more frequent, but each copy of its code would slow down the compiler.
         var numbers = new LinkedHashMap<String, StringJoiner>();
         for (int i = 0; i < operations.size(); i++) {
-            numbers.computeIfAbsent(operations.get(i), each -> new StringJoiner(", "))
+            numbers.computeIfAbsent(operations.get(i), _ -> new StringJoiner(", "))
                     .add(String.valueOf(i + 1));
         }
         var cases = new ArrayList<String>();

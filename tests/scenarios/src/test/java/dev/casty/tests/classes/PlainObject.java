@@ -110,7 +110,7 @@ final class PlainObject {
     @SuppressWarnings("unchecked") // the compiler has checked the call of the context
     private void pipeToSelf(Object[] arguments) {
         var callback = (BiConsumer<Object, Object>) arguments[2];
-        var unused = ((CompletionStage<?>) arguments[1])
+        var _ = ((CompletionStage<?>) arguments[1])
                 .thenAccept(result -> mailbox.add(Executors.callable(() -> callback.accept(arguments[0], result))));
     }
 

@@ -21,7 +21,7 @@ record Script(List<List<Command>> sessions) {
         for (int i = 0; i < SESSIONS; i++) {
             var commands = new ArrayList<>(parts.stream().map(Command::show).toList());
             if (i > 0) {
-                commands.addAll(releases(parts, each -> true));
+                commands.addAll(releases(parts, _ -> true));
             }
             if (i < SESSIONS - 1) {
                 commands.addAll(changes(parts, restartsAtRefusal, random));
@@ -42,7 +42,7 @@ record Script(List<List<Command>> sessions) {
             int n = random.nextInt(ARGUMENTS);
             commands.add(new Command(part, operation, n, i == failing));
             if (i == failing) {
-                commands.addAll(releases(parts, each -> true));
+                commands.addAll(releases(parts, _ -> true));
             } else if (n % REFUSAL_INTERVAL == 0 && !part.refusedChange.isEmpty()) {
                 commands.add(Command.refuse(part, random.nextInt(ARGUMENTS)));
                 commands.addAll(releases(parts, each -> restartsAtRefusal || each == part && !each.survivesRefusal));

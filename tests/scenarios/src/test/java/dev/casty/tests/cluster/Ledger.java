@@ -45,7 +45,7 @@ final class Ledger {
 
     @On
     void note(Note msg) {
-        notes.computeIfAbsent(msg.from(), any -> new ArrayList<>()).add(msg.number());
+        notes.computeIfAbsent(msg.from(), _ -> new ArrayList<>()).add(msg.number());
     }
 
     @On

@@ -26,7 +26,7 @@ final class Slowpoke {
 
     @On
     void note(Note msg) {
-        notes.computeIfAbsent(msg.from(), any -> new ArrayList<>()).add(msg.number());
+        notes.computeIfAbsent(msg.from(), _ -> new ArrayList<>()).add(msg.number());
     }
 
     @On

@@ -34,7 +34,7 @@ class WatchSeedsTest {
             guards.add(cluster.node(node).actor(GuardRef.spec()));
         }
         var watched = new ArrayList<List<String>>();
-        guards.forEach(each -> watched.add(new ArrayList<>()));
+        guards.forEach(_ -> watched.add(new ArrayList<>()));
         var actors = new ArrayList<LedgerRef>();
         for (int round = 0; round < ROUNDS; round++) {
             var name = "watched-" + round;

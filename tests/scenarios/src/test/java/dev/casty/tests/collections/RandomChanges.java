@@ -40,11 +40,11 @@ final class RandomChanges {
             var items = shelf.field(field);
             var elements = Shelves.elements(items);
             switch (elements.isEmpty() ? 0 : random.nextInt(12)) {
-                case 0 -> IntStream.range(0, 1 + random.nextInt(25)).forEach(any -> add(items));
+                case 0 -> IntStream.range(0, 1 + random.nextInt(25)).forEach(_ -> add(items));
                 case 1, 2 -> add(items);
                 case 3 -> elements.remove(elements.iterator().next());
                 case 4 -> elements.remove(any(elements));
-                case 5 -> elements.removeIf(each -> random.nextInt(5) == 0);
+                case 5 -> elements.removeIf(_ -> random.nextInt(5) == 0);
                 case 6 -> kept.add(any(elements));
                 case 7 -> mutate(elements, kept.isEmpty() ? any(elements) : kept.getLast());
                 case 8 -> reorder(items);

@@ -79,7 +79,7 @@ record Instances(Program program, ClassLoader loader) {
             return Value.NONE;
         }
         return switch (type) {
-            case Scalar any -> Value.leaf(object.toString());
+            case Scalar _ -> Value.leaf(object.toString());
             case Enumeration choice ->
                 Value.leaf(choice.constants()
                         .get(choice.constants().stream()
@@ -113,7 +113,7 @@ record Instances(Program program, ClassLoader loader) {
             case Scalar.INT -> text.isEmpty() ? 0 : Integer.parseInt(text);
             case Scalar.LONG -> text.isEmpty() ? 0L : Long.parseLong(text);
             case Many many -> collection(many, rebuilt(elements(current, before), many, before, after));
-            case Type any when text.isEmpty() -> null;
+            case Type _ when text.isEmpty() -> null;
             case Scalar.TEXT -> text;
             case Enumeration choice ->
                 load(choice.name()).getEnumConstants()[choice.constants().indexOf(text)];

@@ -49,7 +49,7 @@ final class Trial {
     Session rolledBack(Deployment deployment) {
         isRolledBack = true;
         var accepted = EnumSet.allOf(Carrier.class);
-        accepted.removeIf(any -> !values.oneIn(3));
+        accepted.removeIf(_ -> !values.oneIn(3));
         return new Session(deployment, releases.before(), accepted);
     }
 

@@ -67,7 +67,7 @@ class CarrierDeadlockTest {
             var loader = block(system, () -> Initialized.load());
             release.complete(true);
             CompletableFuture.allOf(holder, loader)
-                    .whenComplete((any, failure) -> Runtime.getRuntime().halt(failure == null ? 0 : 1))
+                    .whenComplete((_, failure) -> Runtime.getRuntime().halt(failure == null ? 0 : 1))
                     .join();
         }
     }

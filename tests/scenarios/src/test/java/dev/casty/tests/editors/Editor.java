@@ -49,7 +49,7 @@ final class Editor implements IncrementalBuild, AutoCloseable {
         try {
             var launcher = Launcher.createLauncher(
                     client, JavaServer.class, process.getInputStream(), process.getOutputStream());
-            var unused = launcher.startListening();
+            var _ = launcher.startListening();
             server = launcher.getRemoteProxy();
             var settings = Map.of("autobuild", OFF, "import", Map.of("gradle", OFF, "maven", OFF));
             var parameters = new InitializeParams();

@@ -21,7 +21,7 @@ public final class EditorClient {
     private final Map<Path, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 
     CompletableFuture<Void> nextDiagnosticsFor(Path file) {
-        return awaited.compute(file, (any, earlier) -> new CompletableFuture<>());
+        return awaited.compute(file, (_, earlier) -> new CompletableFuture<>());
     }
 
     @JsonNotification("textDocument/publishDiagnostics")

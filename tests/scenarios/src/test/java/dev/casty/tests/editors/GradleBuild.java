@@ -94,7 +94,7 @@ final class GradleBuild implements IncrementalBuild, AutoCloseable {
                 .toList();
         try {
             gradle("--stop");
-        } catch (InterruptedException e) { // the daemon then ends when it has been idle
+        } catch (InterruptedException _) { // the daemon then ends when it has been idle
             Thread.currentThread().interrupt();
             return;
         }

@@ -75,7 +75,7 @@ final class EffectsWorkload {
         try {
             clerk(system, clerk).ask(new Clerk.Task(number, due, isSound), ASK_TIMEOUT);
             acknowledged.get(clerk).add(number);
-        } catch (AskException e) {
+        } catch (AskException _) {
             if (isSound) {
                 unknown.get(clerk).add(number);
             }

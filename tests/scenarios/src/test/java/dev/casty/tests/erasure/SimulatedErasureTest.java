@@ -206,7 +206,7 @@ class SimulatedErasureTest {
                 seed -> ClusterSimulation.runWithSharedJournal(seed, 3, sim -> {
                     DonorRef.of(sim.node(0), "1").ask(new Donor.Donate(NAME, 3));
                     DonorRef.of(sim.node(1), "1").ask(new Donor.Forget(false));
-                    var unused = sim.node(0).inspector().operations().erase("erasure.donor-1");
+                    var _ = sim.node(0).inspector().operations().erase("erasure.donor-1");
                     sim.advance(Duration.ofMillis(sim.chance().upTo(20)));
                     sim.kill(1);
                     sim.advance(SETTLED);

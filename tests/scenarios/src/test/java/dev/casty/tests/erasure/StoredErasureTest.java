@@ -82,7 +82,7 @@ class StoredErasureTest {
 
     @Test
     void aReplicaThatWasDownLosesTheNameAtItsNextScrub() throws IOException {
-        var addresses = IntStream.range(0, 3).mapToObj(any -> freeAddress()).toArray(NodeAddress[]::new);
+        var addresses = IntStream.range(0, 3).mapToObj(_ -> freeAddress()).toArray(NodeAddress[]::new);
         var starting = IntStream.range(0, 3)
                 .mapToObj(
                         node -> CompletableFuture.supplyAsync(() -> start(node, addresses), Thread::startVirtualThread))

@@ -56,7 +56,7 @@ enum ExpectedEvents {
             Step step, int observer, int member, int nodes, Pace pace, int falsePositives) {
         var maxDetectionTime = pace.maxDetectionTime(nodes, falsePositives);
         return switch (step.fault()) {
-            case Fault.Loss loss -> STAYS;
+            case Fault.Loss _ -> STAYS;
             case Fault.Kill kill -> kill.node() == member ? IS_REPLACED : STAYS;
             case Fault.Pause pause -> pause.node() == member ? paused(step.hold(), pace, maxDetectionTime) : STAYS;
             case Fault.Cut cut

@@ -49,8 +49,8 @@ final class FaultNode {
     }
 
     private static void observe(ClusterSystem system) {
-        var unused = system.onMemberEvent(event -> NodeLog.write(NodeLog.MEMBER, event.kind(), event.member()));
-        var unused2 = system.events().subscribe(DeadLetter.class, FaultNode::dead);
+        var _ = system.onMemberEvent(event -> NodeLog.write(NodeLog.MEMBER, event.kind(), event.member()));
+        var _ = system.events().subscribe(DeadLetter.class, FaultNode::dead);
         Thread.ofPlatform().daemon().start(() -> pollMembers(system));
     }
 

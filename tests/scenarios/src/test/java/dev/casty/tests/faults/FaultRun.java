@@ -154,7 +154,7 @@ final class FaultRun implements Faults.Cluster {
 
     /** Nodes log their dead letters with a short delay. */
     private void awaitAccounts() {
-        var unused = becomesTrue(DEAD_LETTER_DELAY, history::isAccountedFor);
+        var _ = becomesTrue(DEAD_LETTER_DELAY, history::isAccountedFor);
     }
 
     @Override

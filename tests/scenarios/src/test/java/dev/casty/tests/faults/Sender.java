@@ -44,7 +44,7 @@ final class Sender {
         NodeLog.write(NodeLog.SAID, name, station, number);
         try {
             Stations.ref(system, station).send(new Station.Note(name, station, number));
-        } catch (MailboxFullException e) {
+        } catch (MailboxFullException _) {
             NodeLog.write(NodeLog.DEAD, name, station, number);
         }
     }
@@ -65,7 +65,7 @@ final class Sender {
         int number = next(station);
         NodeLog.write(NodeLog.ASKED, name, station, number);
         waiting.incrementAndGet();
-        var unused = Stations.ref(system, station)
+        var _ = Stations.ref(system, station)
                 .askAsync(new Station.Question(name, station, number), TIMEOUT)
                 .whenComplete((answer, failure) -> ended(station, number, outcome(number, answer, failure)));
     }

@@ -69,7 +69,7 @@ final class Deployment {
             await().pollDelay(Duration.ZERO)
                     .atMost(SETTLING)
                     .until(() -> ledger.incomplete(platform.storedEntries()).isEmpty());
-        } catch (ConditionTimeoutException e) {
+        } catch (ConditionTimeoutException _) {
             findings.add(ifMissing, "payments to " + ledger.incomplete(platform.storedEntries()));
         }
     }

@@ -31,7 +31,7 @@ final class Findings {
     }
 
     synchronized void add(Kind kind, String description) {
-        found.computeIfAbsent(kind, any -> new TreeSet<>()).add(description);
+        found.computeIfAbsent(kind, _ -> new TreeSet<>()).add(description);
     }
 
     synchronized List<String> violations() {

@@ -120,6 +120,6 @@ final class Ledger {
     }
 
     private void expectEventually(String account, String entry) {
-        expected.computeIfAbsent(account, any -> new HashSet<>()).add(entry);
+        expected.computeIfAbsent(account, _ -> new HashSet<>()).add(entry);
     }
 }

@@ -32,7 +32,7 @@ final class Mails {
     /** Checks the mails of a request, reports a gap as {@code ifMissing}, and returns the number of repeats. */
     int check(Request request, Plan plan, Findings findings, Findings.Kind ifMissing) {
         var mails = channels.getOrDefault(request.id(), List.of());
-        var copies = mails.stream().collect(Collectors.toMap(Mail::number, any -> 1, Integer::sum));
+        var copies = mails.stream().collect(Collectors.toMap(Mail::number, _ -> 1, Integer::sum));
         var description = "%s sent %d mails to %d of %d readers"
                 .formatted(request.id(), mails.size(), copies.size(), request.amount());
         if (copies.size() < request.amount()) {

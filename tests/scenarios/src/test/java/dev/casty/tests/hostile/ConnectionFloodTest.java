@@ -61,7 +61,7 @@ class ConnectionFloodTest {
                 .port(0)
                 .seeds(node.address().getHostString() + ":" + node.address().getPort())
                 .build());
-        var unused = peer.onMemberEvent(events::add);
+        var _ = peer.onMemberEvent(events::add);
         load = new AskLoad(peer.actor(
                 Doorkeeper.NAME,
                 DoorkeeperRef.spec().scope(ClusterScope.cluster().onThisNode())));

@@ -39,7 +39,7 @@ final class Intruder implements AutoCloseable {
     void send(byte... bytes) {
         try {
             socket.getOutputStream().write(bytes);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node has closed the connection, as expected.
         }
     }

@@ -48,7 +48,7 @@ final class BusyCluster {
         maxWriteMillis = 3 << random.nextInt(4);
         stalledUntil = new Duration[plan.from()];
         IntStream.range(0, plan.from()).forEach(running::add);
-        IntStream.range(0, TILLS).forEach(each -> acknowledged.add(new ArrayList<>()));
+        IntStream.range(0, TILLS).forEach(_ -> acknowledged.add(new ArrayList<>()));
     }
 
     static void run(long seed, ShrinkPlan plan, Consumer<BusyCluster> scenario) {
@@ -118,7 +118,7 @@ final class BusyCluster {
                 stall(index == running.size() ? leaving : running.get(index));
             }
             int till = random.nextInt(TILLS);
-            var unused = ref(till).askAsync(new Till.Order(orders++), TIMEOUT).thenAccept(acknowledged.get(till)::add);
+            var _ = ref(till).askAsync(new Till.Order(orders++), TIMEOUT).thenAccept(acknowledged.get(till)::add);
             simulation.advance(Duration.ofMillis(STEP_MILLIS));
             for (int node = 0; node < stalledUntil.length; node++) {
                 if (stalledUntil[node] != null && stalledUntil[node].compareTo(simulation.now()) <= 0) {

@@ -112,7 +112,7 @@ class IncompleteHandoverTest {
             cluster.kill(4);
             eventually(cluster, () -> assertThat(cluster.node(0).members()).hasSize(3));
             IntStream.range(0, 40).forEach(each -> {
-                var unused = till(cluster, 0, each).askAsync(new Till.Taken());
+                var _ = till(cluster, 0, each).askAsync(new Till.Taken());
             });
 
             eventually(

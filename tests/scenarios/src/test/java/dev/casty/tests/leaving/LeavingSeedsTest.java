@@ -82,7 +82,7 @@ class LeavingSeedsTest {
         var scope = ClusterScope.replicas(2).consistency(Consistency.ONE);
         Seeds.forEach(SEEDS, seed -> {
             ClusterSimulation.run(seed, 3, cluster -> {
-                IntStream.range(0, 3).forEach(each -> cluster.join());
+                IntStream.range(0, 3).forEach(_ -> cluster.join());
                 cluster.advance(Duration.ofSeconds(5));
                 for (int till = 0; till < 20; till++) {
                     TillRef ref =

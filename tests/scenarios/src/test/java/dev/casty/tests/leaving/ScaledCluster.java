@@ -38,7 +38,7 @@ final class ScaledCluster {
         random = new SplittableRandom(simulation.seed());
         seats = Math.min(simulation.size(), ClusterConfig.MAX_FOUNDERS);
         IntStream.range(0, simulation.size()).forEach(running::add);
-        IntStream.range(0, TILLS).forEach(each -> acknowledged.add(new ArrayList<>()));
+        IntStream.range(0, TILLS).forEach(_ -> acknowledged.add(new ArrayList<>()));
     }
 
     /** Runs a scenario on a cluster whose first five nodes are founders. */

@@ -32,7 +32,7 @@ final class Shop {
         this.cluster = cluster;
         this.staying = staying;
         random = new SplittableRandom(cluster.seed());
-        IntStream.range(0, TILLS).forEach(each -> acknowledged.add(new ArrayList<>()));
+        IntStream.range(0, TILLS).forEach(_ -> acknowledged.add(new ArrayList<>()));
     }
 
     /**
@@ -54,7 +54,7 @@ final class Shop {
     private static void play(ClusterSimulation cluster, int staying, int joining, Consumer<Shop> scenario) {
         var shop = new Shop(cluster, staying);
         shop.orderFromAll();
-        IntStream.range(0, joining).forEach(each -> cluster.join());
+        IntStream.range(0, joining).forEach(_ -> cluster.join());
         shop.trade(Duration.ofSeconds(60));
         scenario.accept(shop);
         shop.trade(Duration.ofSeconds(5));

@@ -100,7 +100,7 @@ final class Database {
     void addAll(Database other) {
         for (var key : other.keys()) {
             var entries = other.open(open -> open.read(key).entries());
-            var unused = open(open -> {
+            var _ = open(open -> {
                 for (int i = 0; i < entries.size(); i++) {
                     var entry = entries.get(i);
                     open.append(key, i + 1, entry.kind(), entry.payload(), new Expected());

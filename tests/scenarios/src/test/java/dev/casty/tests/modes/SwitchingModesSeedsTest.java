@@ -109,7 +109,7 @@ class SwitchingModesSeedsTest {
         /** A reply during the simulation's shutdown comes after the crash, so the client doesn't get it. */
         private void request(Payment payment, Turn turn) {
             int turnsEnded = database.crashes();
-            var unused = payment.request(turn).thenRun(() -> {
+            var _ = payment.request(turn).thenRun(() -> {
                 if (database.crashes() == turnsEnded) {
                     unanswered.remove(payment);
                 }

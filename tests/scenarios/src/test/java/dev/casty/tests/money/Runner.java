@@ -94,7 +94,7 @@ final class Runner {
             case SagaProgram saga -> {
                 var reply = client.ask(system, saga.name(), Client.Request.START);
                 if (saga.awaits() && !faults.refusing().equals(SagaProgram.APPROVER)) {
-                    var unused = client.ask(system, saga.name(), Client.Request.APPROVE);
+                    var _ = client.ask(system, saga.name(), Client.Request.APPROVE);
                 }
                 yield reply.toCompletableFuture();
             }

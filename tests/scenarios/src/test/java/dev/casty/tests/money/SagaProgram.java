@@ -99,7 +99,7 @@ record SagaProgram(long seed, boolean isCareful, List<Step> steps) implements Pr
         if (awaits()) {
             refusing.add(APPROVER);
         }
-        var crash = Faults.NONE.withCrash(dice, sites(any -> true));
+        var crash = Faults.NONE.withCrash(dice, sites(_ -> true));
         var outage = Faults.NONE.withOutage(dice, fallible);
         return List.of(
                 Faults.NONE,

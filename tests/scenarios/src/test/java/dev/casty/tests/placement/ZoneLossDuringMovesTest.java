@@ -89,7 +89,7 @@ class ZoneLossDuringMovesTest {
                     var purses = settledPurses(cluster, PURSES);
                     int leaving = Math.floorMod(seed, NODES);
 
-                    var unused = cluster.leaveAsync(leaving);
+                    var _ = cluster.leaveAsync(leaving);
                     loseZoneWithin(LEAVE_MOVES, cluster, leaving % ZONES);
 
                     purses.addToEach((leaving + 1) % ZONES);

@@ -90,7 +90,7 @@ class CatalogTest {
     }
 
     private static void awaitSum(Application release, ActorSystem system, int expected) {
-        assertThat(eventually().until(() -> release.run(system, "sum"), any -> true))
+        assertThat(eventually().until(() -> release.run(system, "sum"), _ -> true))
                 .isEqualTo(String.valueOf(expected));
     }
 
@@ -121,8 +121,7 @@ class CatalogTest {
         var all = journal.script() + journal.upgradeScript() + script(narrow) + PostgresOutbox.script(journal);
         schema.execute(all);
 
-        try (var unused =
-                hold("LOCK casty_actor, casty_entry, casty_state, casty_event, casty_view_debtor, casty_outbox")) {
+        try (var _ = hold("LOCK casty_actor, casty_entry, casty_state, casty_event, casty_view_debtor, casty_outbox")) {
             assertThat(schema.strings("SET lock_timeout = 1;" + all)).isEmpty();
         }
     }
@@ -131,7 +130,7 @@ class CatalogTest {
     void aScriptGivesUpBehindAReportWithoutEffect() throws SQLException {
         deploy(narrow, 1, 100).close();
 
-        try (var unused = hold(SUM)) {
+        try (var _ = hold(SUM)) {
             assertThatThrownBy(() -> schema.execute(script(wide))).hasMessageContaining("lock timeout");
         }
 
@@ -144,7 +143,7 @@ class CatalogTest {
 
         // A concurrent build ends only after all older snapshots.
         try (var report = hold("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SELECT 1");
-                var unused = narrow.as(schema::start);
+                var _ = narrow.as(schema::start);
                 var connection = schema.connect();
                 var statement = connection.createStatement()) {
             eventually().until(() -> schema.strings(BUILD_PHASES).equals(List.of("waiting for old snapshots")));
@@ -163,7 +162,7 @@ class CatalogTest {
         var indexes = dropTheViewsIndex();
 
         try (var vacuum = hold("LOCK casty_rows_debtor IN SHARE UPDATE EXCLUSIVE MODE");
-                var unused = narrow.as(schema::start)) {
+                var _ = narrow.as(schema::start)) {
             eventually().until(() -> schema.strings(COUNT_WAITERS).equals(List.of("1")));
             var released = CompletableFuture.runAsync(() -> commitWhenTwoWait(vacuum));
             eventually().until(() -> !schema.strings(WAITING_TO_COMMIT).isEmpty());
@@ -339,7 +338,7 @@ class CatalogTest {
         schema.execute("UPDATE casty_actor SET changed_at = 'epoch'; UPDATE casty_rows_debtor SET changed_at = 'epoch';"
                 + damage);
 
-        try (var unused = deploy(narrow, 2, 200)) {
+        try (var _ = deploy(narrow, 2, 200)) {
             assertThat(schema.strings(SUM)).containsExactly("200");
             awaitIndexes(indexes);
         }

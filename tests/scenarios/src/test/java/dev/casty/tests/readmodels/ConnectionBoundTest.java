@@ -73,8 +73,7 @@ class ConnectionBoundTest {
         eventually(() -> assertThat(schema.strings("SELECT count(DISTINCT till) FROM sale"))
                 .containsExactly(String.valueOf(tills)));
         inParallel(
-                8,
-                any -> eventually(() -> assertThat(TillRef.view(node).count()).isEqualTo(tills)));
+                8, _ -> eventually(() -> assertThat(TillRef.view(node).count()).isEqualTo(tills)));
     }
 
     @Test
@@ -179,7 +178,7 @@ class ConnectionBoundTest {
                 node.inspector().journal().join();
             });
             report("operators' queries", source);
-            inParallel(200, each -> assertThat(TillRef.view(node).count()).isEqualTo(2_000));
+            inParallel(200, _ -> assertThat(TillRef.view(node).count()).isEqualTo(2_000));
             report("view queries", source);
             node.projections().start(new SalesInSqlProjector(new SalesInSql(schema)));
             assertThat(node.projections().await(PROJECTION, TIMEOUT)).isTrue();

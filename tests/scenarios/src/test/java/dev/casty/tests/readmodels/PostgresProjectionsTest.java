@@ -438,9 +438,9 @@ class PostgresProjectionsTest {
             var sold = new AtomicLong();
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 try {
-                    IntStream.range(0, 3).forEach(any -> nodes.add(node(own, projection)));
+                    IntStream.range(0, 3).forEach(_ -> nodes.add(node(own, projection)));
                     IntStream.range(0, 8)
-                            .forEach(any -> threads.execute(() -> {
+                            .forEach(_ -> threads.execute(() -> {
                                 while (!isDone.get()) {
                                     sell(nodes, sold);
                                 }

@@ -103,7 +103,7 @@ class RestoreTest {
 
         try (var system = schema.start()) {
             var page = await().ignoreException(ViewNotReadyException.class)
-                    .until(() -> ItemRef.view(system).page(9), any -> true);
+                    .until(() -> ItemRef.view(system).page(9), _ -> true);
             assertThat(page.items()).map(each -> each.key()).containsExactly("kept");
             assertThat(TillRef.of(system, 1).history().page(9).items()).isEmpty();
         }

@@ -22,7 +22,7 @@ final class SalesInMemory {
         if (sold.event().serial() == failingSerial) {
             throw new IllegalStateException("no such product");
         }
-        serials.computeIfAbsent(sold.key(), any -> new ArrayList<>())
+        serials.computeIfAbsent(sold.key(), _ -> new ArrayList<>())
                 .add(sold.event().serial());
     }
 

@@ -167,7 +167,7 @@ class SimulatedProjectionsTest {
                     sim.keepSharedJournal();
                     for (int step = 0; step < 12; step++) {
                         for (int i = 0; i < 6; i++) {
-                            var unused = TillRef.of(sim.node(random.nextInt(NODES)), random.nextInt(TILLS))
+                            var _ = TillRef.of(sim.node(random.nextInt(NODES)), random.nextInt(TILLS))
                                     .askAsync(new Till.Sell(1 + random.nextInt(3)));
                         }
                         sim.advance(Duration.ofNanos(random.nextLong(5_000_000)));

@@ -140,7 +140,7 @@ class ViewDeploymentsTest {
         assertThat(await().pollDelay(Duration.ZERO)
                         .atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(ViewNotReadyException.class)
-                        .until(result::get, any -> true))
+                        .until(result::get, _ -> true))
                 .isEqualTo(expected);
     }
 
@@ -344,7 +344,7 @@ class ViewDeploymentsTest {
             var rows = await().pollDelay(Duration.ZERO)
                     .atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(ViewNotReadyException.class)
-                    .until(() -> edited.run(system, "rows Oslo"), any -> true);
+                    .until(() -> edited.run(system, "rows Oslo"), _ -> true);
             assertThat(rows).isEqualTo("[Row[city=Oslo, upper=" + edited.run(system, "joined 1") + "]]");
             assertThat(warnings(system)).noneMatch(each -> each.contains("view"));
         }
@@ -374,7 +374,7 @@ class ViewDeploymentsTest {
 
                     try {
                         answers.add(later.run(sim.node((victim + 1) % 3), "count Oslo"));
-                    } catch (JournalUnavailableException e) {
+                    } catch (JournalUnavailableException _) {
                         answers.add("unavailable");
                     }
                 }));

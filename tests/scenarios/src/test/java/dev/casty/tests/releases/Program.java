@@ -110,7 +110,7 @@ final class Program {
         call = type("Charge");
         reply = type("Receipt");
         for (var each : List.of("Ledger", "Archive", "Exporter", "Index")) {
-            var parts = emitter.key.stream().map(part -> part.name).filter(any -> random.nextInt(4) > 0);
+            var parts = emitter.key.stream().map(part -> part.name).filter(_ -> random.nextInt(4) > 0);
             var follower = new Follower(keyed(new Type(each), parts.toList()));
             follower.stashes = each.equals("Archive");
             follower.isDurable = follower.stashes || random.nextBoolean();

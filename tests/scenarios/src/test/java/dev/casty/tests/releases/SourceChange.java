@@ -16,8 +16,8 @@ enum SourceChange {
     WIDEN_VARIABLE(ofVariable((program, holder, variable) -> variable.type = "long")),
     RETYPE_VARIABLE(ofVariable((program, holder, variable) -> variable.type = "String")),
     ADD_VARIABLE(ofVariable(
-            (program, holder, any) -> holder.variables.add(program.variable(holder, unstoredName(program, holder))))),
-    REORDER_VARIABLES(ofVariable((program, holder, any) -> Collections.reverse(holder.variables))),
+            (program, holder, _) -> holder.variables.add(program.variable(holder, unstoredName(program, holder))))),
+    REORDER_VARIABLES(ofVariable((program, holder, _) -> Collections.reverse(holder.variables))),
     REMOVE_VARIABLE(ofVariable((program, holder, variable) -> holder.variables.remove(variable))),
     DROP_VARIABLE(ofVariable((program, holder, variable) -> {
         holder.variables.remove(variable);

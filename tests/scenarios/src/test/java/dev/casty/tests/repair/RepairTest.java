@@ -71,7 +71,7 @@ class RepairTest {
             site.world.isBroken = false;
 
             for (int node = 0; node < 2; node++) {
-                var unused = site.node(node).inspector().operations().repair(RESEND, DEAD);
+                var _ = site.node(node).inspector().operations().repair(RESEND, DEAD);
             }
             for (int left = site.random.nextInt(20); left > 0; left--) {
                 site.shop(1 + site.random.nextInt(shops)).send(new Shop.Run(Step.REMIND, 600));

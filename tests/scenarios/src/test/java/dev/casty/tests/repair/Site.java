@@ -42,9 +42,9 @@ final class Site {
     Site(Simulation simulation) {
         random = new Random(simulation.seed());
         size = 1;
-        nodes = any -> simulation.system();
+        nodes = _ -> simulation.system();
         clock = simulation::advance;
-        crash = any -> simulation.crash();
+        crash = _ -> simulation.crash();
         simulation.provide(World.class, world);
         simulation.slowDisk(Duration.ofMillis(1), Duration.ofMillis(5));
     }

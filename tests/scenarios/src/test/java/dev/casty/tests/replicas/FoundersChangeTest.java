@@ -29,7 +29,7 @@ class FoundersChangeTest {
                     try {
                         tally.ask(new Tally.All());
                         return true;
-                    } catch (AskException e) {
+                    } catch (AskException _) {
                         return false;
                     }
                 }))

@@ -98,7 +98,7 @@ class FoundersTest {
 
     @Test
     void theSeedsAreTheFoundersUnlessOthersAreNamed() {
-        var journals = Stream.of(founders).map(any -> new MemoryJournal()).toList();
+        var journals = Stream.of(founders).map(_ -> new MemoryJournal()).toList();
         for (int round = 1; round <= 2; round++) {
             startSeeds(journals);
             int expected = round;
@@ -116,7 +116,7 @@ class FoundersTest {
 
     @Test
     void aSeedWithANewDiskBecomesAFounderAgainWithoutAnyAsk() {
-        startSeeds(Stream.of(founders).map(any -> new MemoryJournal()).toList());
+        startSeeds(Stream.of(founders).map(_ -> new MemoryJournal()).toList());
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .ignoreExceptions()

@@ -131,7 +131,7 @@ class KeyedScopeTest {
             var advice = "Set keyedScope to " + eventual;
             for (int node = 0; node < NODES; node++) {
                 assertThat(warnings(cluster, node)).singleElement().asString().contains(advice);
-                var unused = PurseRef.of(cluster.node(node), 0);
+                var _ = PurseRef.of(cluster.node(node), 0);
                 assertThat(errors(cluster, node)).singleElement().asString().contains(advice);
                 assertThat(warnings(cluster, node)).isEmpty();
             }

@@ -16,7 +16,7 @@ class LeavingAndDyingTest {
     private static boolean isAnswered(BooleanSupplier ask) {
         try {
             return ask.getAsBoolean();
-        } catch (AskException e) {
+        } catch (AskException _) {
             return false;
         }
     }

@@ -82,7 +82,7 @@ class PassivationTest {
     void completedWorkNoLongerPreventsPassivation(Reason reason) {
         ClusterSimulation.run(1, 3, cluster -> {
             var ref = sleeper(cluster, 0, ClusterScope.replicas(3).passivateAfter(IDLE));
-            var unused = ref.askAsync(new Sleeper.Stay(reason), TIMEOUT);
+            var _ = ref.askAsync(new Sleeper.Stay(reason), TIMEOUT);
             ref.ask(new Sleeper.Come());
             cluster.advance(IDLE.plus(MOMENT));
             assertThat(ref.ask(new Sleeper.Look())).isEqualTo(new Life(2, 1, 0, 0));

@@ -38,17 +38,17 @@ record Account(
                         release.has(Change.ADDS_COMPONENTS) ? phone(pay) : phone,
                         values);
             case Request.Refund refund -> new Account(key, cents - refund.cents(), changes + 1, email, phone, values);
-            case Request.Verify verify -> new Account(key, cents, changes + 1, email, phone, values);
+            case Request.Verify _ -> new Account(key, cents, changes + 1, email, phone, values);
             case Request.Assign assign -> {
                 var changed = new HashMap<>(values);
                 changed.put(assign.field(), Optional.ofNullable(assign.value()));
                 yield new Account(key, cents, changes + 1, email, phone, changed);
             }
-            case Request.Close close -> empty(key);
+            case Request.Close _ -> empty(key);
             // A release that doesn't know the phone number must erase it too.
             case Request.Forget forget ->
                 forget.deletes() ? empty(key) : new Account(key, cents, changes + 1, null, null, values);
-            case Request.Sell sell -> this;
+            case Request.Sell _ -> this;
         };
     }
 

@@ -23,10 +23,10 @@ record Client(ActorSystem system, ReleaseShape release, ClassLoader classes, Str
                     case Request.Pay pay ->
                         ask("Account", key, "Pay", pay.cents(), Account.email(pay), pay.fee(), Account.phone(pay));
                     case Request.Refund refund -> ask("Account", key, "Refund", refund.cents());
-                    case Request.Verify verify -> ask("Account", key, "Verify");
+                    case Request.Verify _ -> ask("Account", key, "Verify");
                     case Request.Assign assign ->
                         ask("Account", key, assign.field().message(), assign.value());
-                    case Request.Close close -> ask("Account", key, "Close");
+                    case Request.Close _ -> ask("Account", key, "Close");
                     case Request.Forget forget -> ask("Account", key, "Forget", forget.deletes());
                     case Request.Sell sell -> ask("Till", key, "Sell", sell.cents());
                 };

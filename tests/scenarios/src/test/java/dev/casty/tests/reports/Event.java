@@ -32,11 +32,11 @@ record Event(
                                 ? new Event(PAID, key, pay.cents(), pay.fee(), Account.email(pay), Account.phone(pay))
                                 : new Event(PAID, key, pay.cents(), 0, Account.email(pay), null);
                     case Request.Refund refund -> new Event(REFUNDED, key, refund.cents(), 0, before.email(), null);
-                    case Request.Verify verify -> new Event("Verified", key, 0, 0, null, null);
-                    case Request.Close close -> new Event(CLOSED, key, 0, 0, null, null);
+                    case Request.Verify _ -> new Event("Verified", key, 0, 0, null, null);
+                    case Request.Close _ -> new Event(CLOSED, key, 0, 0, null, null);
                     case Request.Sell sell -> new Event(SOLD, key, sell.cents(), 0, null, null);
-                    case Request.Assign assign -> null;
-                    case Request.Forget forget -> null;
+                    case Request.Assign _ -> null;
+                    case Request.Forget _ -> null;
                 });
     }
 

@@ -95,16 +95,16 @@ final class Runner implements AutoCloseable {
                 start(deploy.node(), program.release(deploy.release()));
             }
             case Step.Check check -> check(new Dice(check.seed()));
-            case Step.ReadStates read -> {
+            case Step.ReadStates _ -> {
                 if (!isMixed()) {
                     traffic().readStates();
                 }
             }
             case Step.Rebuild rebuild -> rebuild();
-            case Step.RemoveUnusedProjections remove -> removeUnusedProjections();
+            case Step.RemoveUnusedProjections _ -> removeUnusedProjections();
             case Step.FailHandler failure -> successes.set(failure.successes());
-            case Step.TerminateBackends terminate -> database().terminateBackends();
-            case Step.Dump dump ->
+            case Step.TerminateBackends _ -> database().terminateBackends();
+            case Step.Dump _ ->
                 backup = new Backup(database().dump(), model.copy(), database().hasTable("casty_projection"));
             case Step.Restore restore -> restore(restore);
             case Step.Move move -> move(move.meanwhile());

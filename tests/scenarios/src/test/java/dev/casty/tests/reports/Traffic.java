@@ -28,9 +28,9 @@ record Traffic(Program program, List<Node> nodes, Model model, Tally tally) {
     /** The guide requires a new message's handler to be deployed before the message is sent. */
     private boolean isKnownToAllNodes(Request request) {
         return nodes.stream().map(Node::release).allMatch(release -> switch (request) {
-            case Request.Refund refund -> release.has(Change.ADDS_EVENT_CLASS);
+            case Request.Refund _ -> release.has(Change.ADDS_EVENT_CLASS);
             case Request.Assign assign -> release.fields().contains(assign.field());
-            case Request.Sell sell -> release.hasTills();
+            case Request.Sell _ -> release.hasTills();
             default -> true;
         });
     }

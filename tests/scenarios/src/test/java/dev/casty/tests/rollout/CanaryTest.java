@@ -82,7 +82,7 @@ class CanaryTest {
         }
 
         MigrationResult check() {
-            return sim.await(sim.node(0).inspector().operations().checkMigration("Wallet", any -> {}));
+            return sim.await(sim.node(0).inspector().operations().checkMigration("Wallet", _ -> {}));
         }
     }
 
@@ -112,12 +112,12 @@ class CanaryTest {
                     cluster.depositAndCheck();
                     assertThat(cluster.check().versions()).isEqualTo(Map.of(1, (long) WALLETS));
                     assertThatThrownBy(() ->
-                                    cluster.sim.node(0).inspector().operations().migrate("Wallet", any -> {}))
+                                    cluster.sim.node(0).inspector().operations().migrate("Wallet", _ -> {}))
                             .hasMessageContaining("not final");
 
                     cluster.deploy(cents, 0, 1, 2);
                     var result = cluster.sim.await(
-                            cluster.sim.node(1).inspector().operations().migrate("Wallet", any -> {}));
+                            cluster.sim.node(1).inspector().operations().migrate("Wallet", _ -> {}));
 
                     assertThat(result.problems()).isEmpty();
                     assertThat(cluster.check().versions()).isEqualTo(Map.of(2, (long) WALLETS));
@@ -149,7 +149,7 @@ class CanaryTest {
             assertThat(dry.migrated()).isEqualTo(WALLETS);
             assertThat(cluster.check().versions()).isEqualTo(Map.of(1, WALLETS + 1L));
 
-            cluster.sim.await(cluster.sim.node(2).inspector().operations().migrate("Wallet", any -> {}));
+            cluster.sim.await(cluster.sim.node(2).inspector().operations().migrate("Wallet", _ -> {}));
             assertThat(cluster.check().versions()).isEqualTo(Map.of(1, 1L, 2, (long) WALLETS));
         });
     }

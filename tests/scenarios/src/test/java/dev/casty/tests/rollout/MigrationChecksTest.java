@@ -252,7 +252,7 @@ class MigrationChecksTest {
     private MigrationResult check(String actor) {
         return in(
                 migrating,
-                sim -> sim.await(sim.system().inspector().operations().checkMigration(actor, any -> {})));
+                sim -> sim.await(sim.system().inspector().operations().checkMigration(actor, _ -> {})));
     }
 
     private String stored(String path) {

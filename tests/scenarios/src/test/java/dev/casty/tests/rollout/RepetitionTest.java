@@ -87,7 +87,7 @@ class RepetitionTest {
     void aRequestThatALeavingNodeForwardsStaysConverted() {
         inRollout(1, sim -> {
             sim.delay(ofMillis(5), ofMillis(20));
-            var unused = sim.leaveAsync(2);
+            var _ = sim.leaveAsync(2);
             int keys = 300;
             for (int key = 0; key < keys; key++) {
                 previous.run(sim.node(0), "once-async " + key);

@@ -85,7 +85,7 @@ class OrderAcrossHandoversTest {
                 notebook.send(new Stop());
             }
             notebook.send(new Write(next));
-            sent.computeIfAbsent(key, any -> new ArrayList<>()).add(next++);
+            sent.computeIfAbsent(key, _ -> new ArrayList<>()).add(next++);
         }
 
         void check() {

@@ -25,7 +25,7 @@ class OrderBetweenTwoActorsTest {
     void inOneProcess() {
         Seeds.forEach(
                 Depth.of(1, 2, 50),
-                seed -> Simulation.run(seed, new MemoryJournal(), sim -> check(any -> sim.system(), sim::advance)));
+                seed -> Simulation.run(seed, new MemoryJournal(), sim -> check(_ -> sim.system(), sim::advance)));
     }
 
     @Test

@@ -88,7 +88,7 @@ class ShardRoutesTest {
     void aSlowActorKeepsItsOrderAndDoesNotHoldUpItsShardAfterAMove() {
         run(2, scene -> {
             var cluster = scene.cluster();
-            IntStream.range(0, 60).forEach(any -> scene.notebook(1).send(new Nap()));
+            IntStream.range(0, 60).forEach(_ -> scene.notebook(1).send(new Nap()));
             scene.notebook(1).send(new Write(1));
             scene.notebook(2).send(new Write(1));
             var leave = cluster.leaveAsync(1);
@@ -112,7 +112,7 @@ class ShardRoutesTest {
             scene.cluster().slowJournal(ofMillis(100));
             scene.notebook(1).send(new Write(1));
             var replies = IntStream.range(0, burst)
-                    .mapToObj(any -> scene.notebook(1).askAsync(new Read()))
+                    .mapToObj(_ -> scene.notebook(1).askAsync(new Read()))
                     .toList();
 
             assertThat(scene.cluster().await(replies.getLast())).containsExactly(1);

@@ -17,7 +17,7 @@ final class Gate implements StepInterceptor {
     }
 
     boolean lets(String saga, String move) {
-        var moves = made.computeIfAbsent(saga, any -> new HashSet<>());
+        var moves = made.computeIfAbsent(saga, _ -> new HashSet<>());
         return moves.contains(move) || (moves.size() < allowed.getOrDefault(saga, 0) && moves.add(move));
     }
 

@@ -22,7 +22,7 @@ final class Agencies {
         }
         return canceled.contains(id.toString())
                 ? ""
-                : booked.computeIfAbsent(id.toString(), any -> id.step() + " in " + city);
+                : booked.computeIfAbsent(id.toString(), _ -> id.step() + " in " + city);
     }
 
     synchronized void cancel(StepId id) {

@@ -211,8 +211,7 @@ class SagaTest {
                     if (isApprovedFirst) {
                         remittance.ask(new Remittance.Approve("boss"));
                     }
-                    var unused =
-                            aborts ? remittance.askAsync(new Abort("now")) : remittance.askAsync(new Cancel("now"));
+                    var _ = aborts ? remittance.askAsync(new Abort("now")) : remittance.askAsync(new Cancel("now"));
                     sim.advance(SETTLED);
 
                     var phase = remittance.ask(new GetStatus()).phase();

@@ -29,7 +29,7 @@ class SlowScanTest {
             @Override
             public CompletableFuture<Stored> readAsync(String key) {
                 var obstacle = obstacles.poll();
-                return obstacle == null ? super.readAsync(key) : obstacle.thenCompose(any -> super.readAsync(key));
+                return obstacle == null ? super.readAsync(key) : obstacle.thenCompose(_ -> super.readAsync(key));
             }
         };
         Simulation.run(1, journal, sim -> {

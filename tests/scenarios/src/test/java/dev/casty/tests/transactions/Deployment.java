@@ -34,7 +34,7 @@ record Deployment(
         Simulation.run(
                 seed,
                 new MemoryJournal(),
-                sim -> test.accept(new Deployment(any -> sim.system(), sim::restart, sim::advance, condition -> {
+                sim -> test.accept(new Deployment(_ -> sim.system(), sim::restart, sim::advance, condition -> {
                     sim.advance(PATIENCE);
                     assertThat(condition.getAsBoolean()).isTrue();
                 })));
@@ -77,7 +77,7 @@ record Deployment(
         Runnable restart = () -> {
             systems.forEach(ActorSystem::close);
             systems.clear();
-            IntStream.range(0, nodes).forEach(any -> systems.add(start.get()));
+            IntStream.range(0, nodes).forEach(_ -> systems.add(start.get()));
         };
         try {
             restart.run();

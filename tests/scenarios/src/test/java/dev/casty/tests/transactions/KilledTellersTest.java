@@ -68,7 +68,7 @@ class KilledTellersTest {
             IntStream.range(0, ACCOUNTS)
                     .forEach(each -> AccountRef.of(system, each).ask(new Account.Credit(INITIAL_BALANCE)));
         }
-        IntStream.range(0, 3).forEach(any -> nodes.add(start(server)));
+        IntStream.range(0, 3).forEach(_ -> nodes.add(start(server)));
         int fault = random.nextInt(4);
         for (long goal = TRANSFERS_PER_FAULT; goal < TRANSFERS; goal += TRANSFERS_PER_FAULT) {
             awaitTransfers(goal, server);

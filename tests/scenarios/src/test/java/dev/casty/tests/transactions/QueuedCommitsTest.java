@@ -170,7 +170,7 @@ class QueuedCommitsTest {
     @Test
     void aRefusedCommitDoesNotRestartAnActorWithDerivedFieldsInTheNextTransaction() {
         var meter = MeterRef.of(system, 1);
-        var unused = queued(1, move("", 1, 2, 50));
+        var _ = queued(1, move("", 1, 2, 50));
         var next = CompletableFuture.supplyAsync(
                 () -> system.transaction(account(2), meter).once("a").call(tx -> {
                     replies.add(account(2).within(tx).ask(new Account.Credit(1)));
@@ -201,7 +201,7 @@ class QueuedCommitsTest {
 
     @Test
     void aRefusalWaitsForTheStateThatItRestsOn() {
-        var unused = queued(1, move("", 1, 2, 100));
+        var _ = queued(1, move("", 1, 2, 100));
         var next = move("a", 1, 3, 10);
         awaitHeld(1);
 
@@ -212,7 +212,7 @@ class QueuedCommitsTest {
 
     @Test
     void anExceptionOfTheBlockWaitsForTheStateThatItRestsOn() {
-        var unused = queued(1, move("", 1, 2, 50));
+        var _ = queued(1, move("", 1, 2, 50));
         var next = start("a", 2, 3, tx -> {
             long balance = account(2).within(tx).ask(new Account.Credit(1));
             hasAsked.complete(true);
@@ -227,7 +227,7 @@ class QueuedCommitsTest {
 
     @Test
     void aFailedAskIsRetriedIfAnEarlierReplyRestsOnARefusedCommit() {
-        var unused = queued(1, move("", 1, 2, 50));
+        var _ = queued(1, move("", 1, 2, 50));
         var next = start("a", 2, 3, tx -> {
             long balance = account(2).within(tx).ask(new Account.Credit(1));
             hasAsked.complete(true);
@@ -242,7 +242,7 @@ class QueuedCommitsTest {
 
     @Test
     void aQuerySeesTheQueuedCommitsOfItsParticipants() {
-        var unused = queued(1, move("", 1, 2, 50));
+        var _ = queued(1, move("", 1, 2, 50));
         var next = start(
                 "a",
                 2,
@@ -259,7 +259,7 @@ class QueuedCommitsTest {
 
     @Test
     void aReadIsRepeatedIfItRestsOnARefusedCommit() {
-        var unused = queued(1, move("", 1, 2, 50));
+        var _ = queued(1, move("", 1, 2, 50));
         var next = start("a", 2, 3, tx -> {
             replies.add(account(2).within(tx).ask(new Account.Balance()));
             return hasAsked.complete(true);

@@ -33,7 +33,7 @@ final class TellerProcess {
                 .build());
         var isStopped = new AtomicBoolean();
         var callers = IntStream.range(0, CALLERS)
-                .mapToObj(any -> Thread.ofVirtual().start(() -> work(system, isStopped)))
+                .mapToObj(_ -> Thread.ofVirtual().start(() -> work(system, isStopped)))
                 .toList();
         if (System.in.read() >= 0) {
             isStopped.set(true);
@@ -81,7 +81,7 @@ final class TellerProcess {
                 });
                 System.out.println("transferred");
                 untilAudit--;
-            } catch (InsufficientFunds e) {
+            } catch (InsufficientFunds _) {
                 System.out.println("refused");
             } catch (AskException e) {
                 System.out.println(e.mayHaveBeenProcessed() ? "unknown" : "aborted");

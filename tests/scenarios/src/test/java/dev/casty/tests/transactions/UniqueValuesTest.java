@@ -68,7 +68,7 @@ class UniqueValuesTest {
                         values.forEach(each -> each.within(tx).ask(new Value.Claim(user)));
                     });
             return true;
-        } catch (Taken e) {
+        } catch (Taken _) {
             return false;
         }
     }

@@ -80,7 +80,7 @@ class BlockingAskTest {
 
         @On
         void await(Await query, ReplyTo<Long> reply) {
-            var unused = world.bank.thenAccept(cents -> {
+            var _ = world.bank.thenAccept(cents -> {
                 change(query.ofCallback(), cents);
                 reply.send(cents);
             });
@@ -187,7 +187,7 @@ class BlockingAskTest {
     void aNewCollectionCanStillBeChangedThroughALocalVariableAfterTheAsk() {
         World.run((simulation, world) -> {
             var stock = filledStock(simulation);
-            var unused = stock.askAsync(new Await(Change.NONE));
+            var _ = stock.askAsync(new Await(Change.NONE));
 
             stock.ask(new Relabel());
             simulation.crash();

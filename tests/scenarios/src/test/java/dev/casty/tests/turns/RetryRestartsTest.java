@@ -124,7 +124,7 @@ class RetryRestartsTest {
         if (activity == Activity.STASHED_MESSAGE) {
             mailer.send(new Postpone());
         } else if (activity == Activity.OWED_REPLY) {
-            var unused = mailer.askAsync(new Await(), OUTAGE.multipliedBy(2));
+            var _ = mailer.askAsync(new Await(), OUTAGE.multipliedBy(2));
         }
         mailer.ask(new Note());
         simulation.advance(Duration.ofSeconds(1));

@@ -131,7 +131,7 @@ class UnstoredStateTest {
         @On
         void spend(Spend order) {
             cents -= order.cents();
-            bookings.computeIfAbsent("out", any -> new ArrayList<>()).add(order.cents());
+            bookings.computeIfAbsent("out", _ -> new ArrayList<>()).add(order.cents());
             if (cents < 0) {
                 throw new Declined("overdrawn");
             }
@@ -144,7 +144,7 @@ class UnstoredStateTest {
 
         @On
         void book(Book order, PurseContext ctx, ReplyTo<Integer> reply) {
-            var captured = bookings.computeIfAbsent("in", any -> new ArrayList<>());
+            var captured = bookings.computeIfAbsent("in", _ -> new ArrayList<>());
             ctx.pipeToSelf(
                     world.bank,
                     (self, credit) -> {

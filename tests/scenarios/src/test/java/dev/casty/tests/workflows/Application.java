@@ -64,7 +64,7 @@ final class Application {
                 history.startedOnSecondRelease = isOnSecondRelease;
                 start(history);
             }
-            case Script.Signal(var run, int step, boolean approves) -> {
+            case Script.Signal(var _, int step, boolean approves) -> {
                 history.isOpposed |= !approves;
                 onReply(client.signal(node(), key, id, step, approves), request, history, () -> {
                     if (approves) {
@@ -72,17 +72,17 @@ final class Application {
                     }
                 });
             }
-            case Script.DeliveredSignal(var run, int step) ->
+            case Script.DeliveredSignal(var _, int step) ->
                 onReply(
                         client.deliverSignal(node(), key, id, step),
                         request,
                         history,
                         () -> history.accepted.add(saga.steps().get(step).name()));
-            case Script.Cancellation(var run, boolean aborts) -> {
+            case Script.Cancellation(var _, boolean aborts) -> {
                 history.isOpposed = true;
                 onReply(client.cancel(node(), key, aborts), request, history, () -> history.hasAcceptedCancel = true);
             }
-            case Script.Audit audit -> {
+            case Script.Audit _ -> {
                 if (history.isStarted) {
                     client.audit(node(), key);
                 }
@@ -167,7 +167,7 @@ final class Application {
     }
 
     private static void onReply(CompletionStage<?> reply, Script.Request request, History history, Runnable accepted) {
-        var unused = reply.whenComplete((value, failure) -> {
+        var _ = reply.whenComplete((value, failure) -> {
             history.note(request + " returns " + (failure == null ? value : failure));
             if (failure == null) {
                 accepted.run();

@@ -65,7 +65,7 @@ final class ScriptGenerator {
         events.clear();
         // Each fault follows the start of some run closely enough to interrupt it.
         var starts = IntStream.range(0, size)
-                .mapToObj(i -> 1_000 + dice.millisUpTo(dice.oneIn(4) ? MAX_DELAY_MILLIS : 300))
+                .mapToObj(_ -> 1_000 + dice.millisUpTo(dice.oneIn(4) ? MAX_DELAY_MILLIS : 300))
                 .toList();
         var runs = IntStream.range(0, size)
                 .mapToObj(i -> run(prefix + i, "key" + i, starts.get(i)))

@@ -146,7 +146,7 @@ public final class FailureTracker {
     /** Starts the clock for an attempt that has been waiting for a while. */
     public synchronized void unanswered(Subject subject, long sinceNanos, String cause) {
         if (of(subject.key()) == null) {
-            update(subject, cause, any -> AttemptHistory.none(sinceNanos));
+            update(subject, cause, _ -> AttemptHistory.none(sinceNanos));
         }
     }
 
@@ -240,7 +240,7 @@ public final class FailureTracker {
     /** Notes that an effect was reported as stuck. */
     synchronized void reported(String key) {
         failing.computeIfPresent(
-                key, (any, was) -> new Failing(was.subject(), was.attempts(), was.lastCause(), was.reports() + 1));
+                key, (_, was) -> new Failing(was.subject(), was.attempts(), was.lastCause(), was.reports() + 1));
     }
 
     /** Ends the activation's reports. The history is kept for a while, unless the actor continues on another node. */

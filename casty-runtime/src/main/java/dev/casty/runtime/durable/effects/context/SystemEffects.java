@@ -156,7 +156,7 @@ public final class SystemEffects {
 
     /** Whether a class is due for another warning that it forgets requests early. */
     public boolean mayWarnOfRetention(Class<?> actorClass) {
-        var limit = retentionWarnings.computeIfAbsent(actorClass, any -> new RateLimit(1, Duration.ofMinutes(10)));
+        var limit = retentionWarnings.computeIfAbsent(actorClass, _ -> new RateLimit(1, Duration.ofMinutes(10)));
         return limit.take(clock().nanoTime()) >= 0;
     }
 

@@ -143,7 +143,7 @@ public final class Erasure implements Rewrite {
         if (lastOldEvent != null) {
             parts.events().dropUpTo(lastOldEvent);
         }
-        eraseDeadLetters(any -> true);
+        eraseDeadLetters(_ -> true);
         activation.failures.eraseCauses();
         var pending = new PendingErasure(parts);
         pending.begin();
@@ -211,7 +211,7 @@ public final class Erasure implements Rewrite {
         for (var sequence : erasure.sequences()) {
             var receiver = OutboxRecovery.receiverOf(sequence, relay);
             if (receiver != null && LogRecord.emitterOf(receiver.path()).equals(name)) {
-                erasure.eraseDeadLetters(sequence, any -> true);
+                erasure.eraseDeadLetters(sequence, _ -> true);
                 sequence.rewriteLastConfirmed(each -> erasure.messages.deadLetter(each, receiver.actorType()));
                 sequence.pending().forEach(each -> pending.add(each.message()));
                 relay.turn.intents().snapshotAtEnd();

@@ -122,7 +122,7 @@ final class Backlog {
         if (ticket.isIssued() && ticket.issuer() != issuer) {
             incompleteUntilMillis = now + MAX_CHECK_MILLIS;
         } else if (ticket.isIssued() && bySecond.containsKey(second)) {
-            bySecond.computeIfPresent(second, (any, count) -> count == 1 ? null : count - 1);
+            bySecond.computeIfPresent(second, (_, count) -> count == 1 ? null : count - 1);
             parked--;
         }
         removeOverdue(now);

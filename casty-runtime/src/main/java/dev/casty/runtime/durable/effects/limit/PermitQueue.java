@@ -192,7 +192,7 @@ final class PermitQueue {
         long now = platform.clock().nanoTime();
         var report = nextReport(now);
         if (report != null) {
-            var unused = CompletableFuture.completedFuture(report)
+            var _ = CompletableFuture.completedFuture(report)
                     .thenCompose(each -> limiter.get().report(each, REPORT_TIMEOUT))
                     .whenCompleteAsync(
                             (granted, failure) -> {

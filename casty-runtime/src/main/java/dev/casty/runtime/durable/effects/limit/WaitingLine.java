@@ -117,7 +117,7 @@ final class WaitingLine {
     List<Waiter> take(int count, long neededNanos, long now) {
         var taken = new ArrayList<Waiter>();
         takeInto(taken, count, each -> each.nanosLeft(now) > neededNanos);
-        takeInto(taken, count, each -> true);
+        takeInto(taken, count, _ -> true);
         return taken;
     }
 

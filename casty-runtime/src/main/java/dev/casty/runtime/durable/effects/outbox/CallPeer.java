@@ -44,8 +44,7 @@ public record CallPeer(Activation activation, ActorEndpoint endpoint, ActorType<
 
     /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. The callback runs in the actor's turn. */
     void send(Object content, DeliveryPosition position, @Nullable RequestTag tag, Consumer<AttemptOutcome> callback) {
-        DeliveredMessage.Sender sender =
-                (any, outcome) -> activation.runBetweenMessages(() -> callback.accept(outcome));
+        DeliveredMessage.Sender sender = (_, outcome) -> activation.runBetweenMessages(() -> callback.accept(outcome));
         var events = activation.system.events();
         Consumer<ActorEndpoint> transmit = found -> new DeliveredMessage(content, found, position, events, sender)
                 .withTag(tag)

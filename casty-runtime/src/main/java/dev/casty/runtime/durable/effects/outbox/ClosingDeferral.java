@@ -72,7 +72,7 @@ final class ClosingDeferral {
     /** Ends the deferral of all sequences, and returns whether any of them has yet to be closed. */
     boolean end() {
         boolean hasOpen = sequences.stream().anyMatch(DeliverySequence::isOpen);
-        forget(any -> true);
+        forget(_ -> true);
         return hasOpen;
     }
 

@@ -252,7 +252,7 @@ public final class OutboxSender implements Bookkeeping.Sender {
             if (inherited == null || isWithdrawn(delivery)) {
                 attempt.withContent(content).send();
             } else {
-                var unused = inherited.thenAccept(attempt::end);
+                var _ = inherited.thenAccept(attempt::end);
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
             var text = delivery.entry.message().nameFor(destination.type) + " can't be decoded: " + e.getMessage();

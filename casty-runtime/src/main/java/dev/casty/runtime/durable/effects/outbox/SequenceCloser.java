@@ -61,7 +61,7 @@ final class SequenceCloser {
     /** Runs a task once, on any thread, when the urgent closings have ended or a receiver has held them up for too long. */
     void whenIdle(Runnable task) {
         var idle = new CompletableFuture<Boolean>();
-        var unused = idle.thenRun(task);
+        var _ = idle.thenRun(task);
         onIdle = () -> idle.complete(true);
         activation.system.scheduler().schedule(isIdle() ? 0 : MAX_WAIT_NANOS, onIdle);
     }

@@ -156,9 +156,9 @@ record SagaCallResults(SagaSession session, SagaDriver<?> driver, SagaMethods me
     /** The result that the saga's own method sees already is the verdict. */
     private static Verdict verdictOf(CallResult message) {
         return switch (message.result()) {
-            case Result.Done<?> done -> Verdict.DONE;
-            case Result.Refused<?> refused -> Verdict.NOTHING;
-            case Result.Unknown<?> unknown -> Verdict.UNKNOWN;
+            case Result.Done<?> _ -> Verdict.DONE;
+            case Result.Refused<?> _ -> Verdict.NOTHING;
+            case Result.Unknown<?> _ -> Verdict.UNKNOWN;
         };
     }
 

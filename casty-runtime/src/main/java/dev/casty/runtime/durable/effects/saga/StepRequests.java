@@ -208,7 +208,7 @@ final class StepRequests {
             var request = asked.get(path);
             try {
                 changes.put(path, request != null ? changesOf(request.receiver()) : UNKNOWN);
-            } catch (AskException e) {
+            } catch (AskException _) {
                 changes.put(path, UNKNOWN);
             }
         }

@@ -104,7 +104,7 @@ final class EventSubscription implements Flow.Subscription, Runnable {
                 cancel();
                 target.onComplete();
             }
-            case Step.Missing missing -> {}
+            case Step.Missing _ -> {}
         }
         return false;
     }

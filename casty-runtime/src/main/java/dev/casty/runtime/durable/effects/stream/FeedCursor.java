@@ -17,7 +17,7 @@ record FeedCursor(EventFeed.Reader reader, EventDecoder decoder, BooleanSupplier
             case Step.Next(var position, var event) -> decode(position, event);
             case Step.Failed(var cause) -> isSystemClosed.getAsBoolean() ? new None() : new End(cause);
             case Step.Complete() -> new End(null);
-            case Step.Missing missing -> new None();
+            case Step.Missing _ -> new None();
         };
     }
 

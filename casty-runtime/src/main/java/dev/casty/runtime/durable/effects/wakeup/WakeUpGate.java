@@ -61,7 +61,7 @@ public final class WakeUpGate {
     }
 
     public void whenOpen(Runnable task) {
-        var unused = opened.thenRun(task);
+        var _ = opened.thenRun(task);
     }
 
     /** Notes that an actor is due but could not be reactivated, and returns for how long that has been so. */

@@ -109,16 +109,16 @@ public final class WakeUpPoller {
             isPolling = true;
             nextMillis = WakeTime.NEVER;
         }
-        var unused = journal.due(now, now + REPEAT_MILLIS, BATCH_SIZE)
+        var _ = journal.due(now, now + REPEAT_MILLIS, BATCH_SIZE)
                 .whenCompleteAsync((due, failure) -> wakeAll(due, now), callbacks);
     }
 
     /** A journal that can't be read has already reported its failure to the actors that write to it. */
     private void wakeAll(@Nullable Due due, long now) {
         long next = due == null ? now + REPEAT_MILLIS : due.nextMillis();
-        var unused = CompletableFuture.completedFuture(due == null ? List.<String>of() : due.keys())
+        var _ = CompletableFuture.completedFuture(due == null ? List.<String>of() : due.keys())
                 .thenCompose(wake::apply)
-                .whenComplete((any, failure) -> endPoll(next));
+                .whenComplete((_, failure) -> endPoll(next));
     }
 
     private synchronized void endPoll(long next) {

@@ -50,7 +50,7 @@ final class KeyDiff implements MapEdit.EntryCodec<Bytes, Bytes> {
         var candidates = new HashMap<Bytes, Deque<Integer>>();
         removed.stream()
                 .forEach(index -> candidates
-                        .computeIfAbsent(key(before, index), any -> new ArrayDeque<>(1))
+                        .computeIfAbsent(key(before, index), _ -> new ArrayDeque<>(1))
                         .add(index));
         int index = 0;
         for (var hunk : hunks) {

@@ -59,7 +59,7 @@ public final class PrivateCollections {
     private static IntPredicate fromMessage(Class<?> stateType, Class<?> message) {
         BiPredicate<EscapeAnalysis, String> isPrivate =
                 (analysis, field) -> analysis.isPrivateAfterHandlerOf(message, field);
-        return FROM_MESSAGE.get(stateType).computeIfAbsent(message.getName(), any -> verdict(stateType, isPrivate));
+        return FROM_MESSAGE.get(stateType).computeIfAbsent(message.getName(), _ -> verdict(stateType, isPrivate));
     }
 
     private static ClassValue<IntPredicate> verdicts(BiPredicate<EscapeAnalysis, String> isPrivate) {
@@ -73,11 +73,11 @@ public final class PrivateCollections {
 
     private static IntPredicate verdict(Class<?> stateType, BiPredicate<EscapeAnalysis, String> isPrivate) {
         try {
-            return analyze(stateType, isPrivate).orElse(any -> false);
+            return analyze(stateType, isPrivate).orElse(_ -> false);
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(PrivateCollections.class)
                     .debug("The code behind {} can't be analyzed, so its collections are compared", stateType, e);
-            return any -> false;
+            return _ -> false;
         }
     }
 

@@ -182,7 +182,7 @@ public abstract class AbstractTrackedMap<K, V> implements Map<K, V> {
     public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends V> function) {
         Objects.requireNonNull(function);
         ComputeObserver<K, V, V> observer =
-                ComputeObserver.ofKeyAndValue(log().delegate(), (absent, none) -> function.apply(absent));
+                ComputeObserver.ofKeyAndValue(log().delegate(), (absent, _) -> function.apply(absent));
         V value = delegate.computeIfAbsent(key, absent -> observer.apply(absent, null));
         if (observer.isCalled() && value != null) {
             log().recordPut(key, value);

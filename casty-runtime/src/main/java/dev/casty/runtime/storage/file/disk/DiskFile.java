@@ -56,7 +56,7 @@ record DiskFile(Path path, AsynchronousFileChannel channel, FileIdentity identit
             while (true) {
                 try {
                     return operation.get();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     wasInterrupted = true;
                 }
             }

@@ -137,7 +137,7 @@ public final class DiskStorage implements Storage {
     public double usableBytes() {
         try {
             return Files.getFileStore(directory).getUsableSpace();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Double.NaN;
         }
     }

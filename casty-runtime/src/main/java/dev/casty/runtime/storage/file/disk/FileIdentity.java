@@ -46,7 +46,7 @@ record FileIdentity(Path path, @Nullable Object key) {
         Object current;
         try {
             current = keyOf(path);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new FilesChangedException(path + " was removed or renamed while the journal was open");
         } catch (IOException inconclusive) {
             return; // a failing disk is reported by the write

@@ -62,7 +62,7 @@ final class LockFile implements Closeable {
                     LOCKED_HERE.add(identity.id());
                     return new LockFile(identity, channel, renewable);
                 }
-            } catch (OverlappingFileLockException e) {
+            } catch (OverlappingFileLockException _) {
                 KEPT_OPEN.put(identity.id(), channel);
                 return null;
             } catch (IOException e) {
@@ -94,7 +94,7 @@ final class LockFile implements Closeable {
         }
         try {
             kept.tryLock(0, 1, true);
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return true;
         }
         KEPT_OPEN.remove(directory.id());

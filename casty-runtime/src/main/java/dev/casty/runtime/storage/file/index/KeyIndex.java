@@ -146,7 +146,7 @@ public final class KeyIndex {
 
     /** Returns all keys, cold ones as temporary copies. The index must not be accessed while the stream is consumed. */
     public Stream<IndexedKey> all() {
-        return all(any -> true);
+        return all(_ -> true);
     }
 
     /** Returns the hot keys, and the cold keys whose packed value matches the filter. */

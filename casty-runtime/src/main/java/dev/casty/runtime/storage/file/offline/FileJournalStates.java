@@ -135,7 +135,7 @@ public final class FileJournalStates implements StoredStates {
         while (!opened.isEmpty()) {
             try {
                 opened.pop().close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // Nothing was written, so nothing is lost.
             }
         }

@@ -59,7 +59,7 @@ public final class Segment implements Closeable {
         var digits = name.substring(0, name.length() - SUFFIX.length());
         try {
             return Long.parseLong(digits);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return -1;
         }
     }

@@ -46,7 +46,7 @@ public final class SegmentReadBuffer {
     public ByteBuffer body(RecordPosition position) {
         try {
             return segment.body(bytes(position.offset(), position.length()), position.offset(), position.length());
-        } catch (JournalException e) {
+        } catch (JournalException _) {
             // The read error may be beyond this record, in bytes that aren't needed.
             return segment.readBody(position.offset(), position.length());
         }

@@ -93,7 +93,7 @@ final class Explorer {
 
     /** Returns the stages that the saga has reached. */
     Set<Stage> explore() {
-        var none = shapes.stream().map(any -> 0).toList();
+        var none = shapes.stream().map(_ -> 0).toList();
         follow(new Node(SagaState.NEW, none, 0, 0, false), SagaMachine::start);
         var stages = EnumSet.noneOf(Stage.class);
         for (var node = queue.poll(); node != null; node = queue.poll()) {

@@ -102,8 +102,8 @@ final class Interpreter {
 
     private void execute(Command command) {
         switch (command) {
-            case Command.Change change -> worker.changes.add(begin.id());
-            case Command.Carry carry -> worker.kept = Optional.ofNullable(cargo);
+            case Command.Change _ -> worker.changes.add(begin.id());
+            case Command.Carry _ -> worker.kept = Optional.ofNullable(cargo);
             case Command.Deliver deliver -> deliver(deliver);
             case Command.Invoke invoke -> invoke(invoke);
             case Command.Spawn spawn ->
@@ -111,12 +111,12 @@ final class Interpreter {
             case Command.Call call -> call(call);
             case Command.Remind remind -> remind(remind);
             case Command.Cancel cancel -> ctx.cancelReminder(cancel.name());
-            case Command.Unstash unstash -> {
+            case Command.Unstash _ -> {
                 worker.hasUnstashed = true;
                 ctx.unstashAll();
             }
-            case Command.Become become -> worker.deaf(true, ctx);
-            case Command.Unbecome unbecome -> worker.deaf(false, ctx);
+            case Command.Become _ -> worker.deaf(true, ctx);
+            case Command.Unbecome _ -> worker.deaf(false, ctx);
             case Command.Throw failure -> {
                 if (world.handlerFails(effect, failure.failures())) {
                     var message = world.recorder().effect(effect);
@@ -124,19 +124,19 @@ final class Interpreter {
                 }
             }
             case Command.Block block -> world.block(ctx.system(), block.millis());
-            case Command.Emit emit -> ctx.emit(new Worker.Happened(begin.id(), emitted++));
-            case Command.Stop stop -> ctx.stop();
-            case Command.Delete delete -> ctx.deleteState();
+            case Command.Emit _ -> ctx.emit(new Worker.Happened(begin.id(), emitted++));
+            case Command.Stop _ -> ctx.stop();
+            case Command.Delete _ -> ctx.deleteState();
             case Command.Watch watch when watch.target().equals(worker.name) -> {} // an actor can't watch itself
             case Command.InMemory work -> start(work);
             case Command.Unwatch unwatch -> ctx.unwatch(peers.workers().get(unwatch.target()));
-            case Command.CancelTimers cancel -> world.timers(worker).forEach(Cancellable::cancel);
-            case Command.StopChild stop -> ctx.children().forEach(ctx::stop);
-            case Command.Decline decline -> {}
-            case Command.Defer defer -> {}
-            case Command.Send send -> {}
-            case Command.Stash stash -> {}
-            case Command.Refuse refuse -> {}
+            case Command.CancelTimers _ -> world.timers(worker).forEach(Cancellable::cancel);
+            case Command.StopChild _ -> ctx.children().forEach(ctx::stop);
+            case Command.Decline _ -> {}
+            case Command.Defer _ -> {}
+            case Command.Send _ -> {}
+            case Command.Stash _ -> {}
+            case Command.Refuse _ -> {}
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 record SalesReport(Map<String, List<Integer>> table) {
     @On
     void sold(Logged<Account.Sold> sold) {
-        table.computeIfAbsent(sold.key(), any -> new ArrayList<>())
+        table.computeIfAbsent(sold.key(), _ -> new ArrayList<>())
                 .add(sold.event().sale());
     }
 

@@ -141,7 +141,7 @@ final class Worker {
                 world.recorder().effect(request.effect()).command().deferral().orElseThrow();
         return defer.fails()
                 ? CompletableFuture.failedFuture(new InjectedFailure(false))
-                : world.after(defer.millis()).thenApply(any -> attempt);
+                : world.after(defer.millis()).thenApply(_ -> attempt);
     }
 
     @On

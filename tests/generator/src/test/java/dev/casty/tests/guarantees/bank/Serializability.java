@@ -95,7 +95,7 @@ final class Serializability {
 
     private void precedes(int earlier, int later) {
         if (earlier != later) {
-            successors.computeIfAbsent(earlier, any -> new TreeSet<>()).add(later);
+            successors.computeIfAbsent(earlier, _ -> new TreeSet<>()).add(later);
         }
     }
 

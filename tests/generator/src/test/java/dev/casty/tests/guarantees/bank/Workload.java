@@ -177,7 +177,7 @@ public final class Workload {
     private static void ignoringFailures(Runnable work) {
         try {
             work.run();
-        } catch (AskException e) {
+        } catch (AskException _) {
             // The final states show what has happened.
         }
     }
@@ -199,11 +199,11 @@ public final class Workload {
             complete(operation, Status.DONE, attempt.get());
         } catch (Overdrawn refusal) {
             complete(operation, Status.NOT_DONE, Map.of(refusal.key, refusal.operations));
-        } catch (TransactionAbortedException e) {
+        } catch (TransactionAbortedException _) {
             if (!hasOtherAttempts.get()) {
                 operation.status = Status.NOT_DONE;
             }
-        } catch (AskException e) {
+        } catch (AskException _) {
             // The outcome stays unknown.
         }
     }

@@ -80,7 +80,7 @@ final class Application {
             var client = client(node);
             var refs = new Client.Refs(receivers(node, ask.commands()), gateway(node));
             var actor = worker(node, name);
-            var unused = submit(node, name, () -> client.askOnce(actor, request, refs))
+            var _ = submit(node, name, () -> client.askOnce(actor, request, refs))
                     .whenComplete((attempt, failure) -> {
                         replied(request, failure);
                         if (failure == null || failure.getCause() instanceof RequestConflictException) {
@@ -162,7 +162,7 @@ final class Application {
     /** Starts an ask without blocking the main thread, which must stay free to end the fault that fills a mailbox. */
     <T> CompletableFuture<T> submit(ActorSystem node, String name, Supplier<CompletableFuture<T>> ask) {
         var start = new CompletableFuture<Void>();
-        var reply = start.thenCompose(any -> ask.get());
+        var reply = start.thenCompose(_ -> ask.get());
         if (program.setup(name).mailbox() == Setup.Queue.BLOCK) {
             world.fork(node, () -> start.complete(null));
         } else {
@@ -174,7 +174,7 @@ final class Application {
     void query(ActorSystem node) {
         var actor = worker(node, Program.READ_ONLY);
         var client = client(node);
-        var unused = submit(node, Program.READ_ONLY, () -> client.read(actor));
+        var _ = submit(node, Program.READ_ONLY, () -> client.read(actor));
     }
 
     private Map<String, ActorRef> receivers(ActorSystem node, List<Command> commands) {

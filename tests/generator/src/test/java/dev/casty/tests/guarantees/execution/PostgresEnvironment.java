@@ -136,7 +136,7 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
             return () -> await().atMost(Duration.ofMinutes(1))
                     .pollInSameThread()
                     .ignoreExceptionsInstanceOf(JournalException.class)
-                    .until(builder::build, any -> true);
+                    .until(builder::build, _ -> true);
         }
         var config = ClusterConfig.lan()
                 .clusterId(clusterId)

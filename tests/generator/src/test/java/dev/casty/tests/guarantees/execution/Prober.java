@@ -166,7 +166,7 @@ final class Prober {
         for (var name : names.descendingSet()) {
             try {
                 task.accept(name, find(name));
-            } catch (CompletionException e) {
+            } catch (CompletionException _) {
                 allResponded = false;
             }
         }

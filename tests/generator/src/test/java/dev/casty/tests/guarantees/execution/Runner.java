@@ -87,7 +87,7 @@ public final class Runner {
      * @throws AssertionError if the simulation fails, for example in a livelock
      */
     public static Trace run(Program program, Set<Kind> kinds) {
-        return run(program, kinds, any -> {});
+        return run(program, kinds, _ -> {});
     }
 
     /** Like {@link #run(Program, Set)}, and passes the journal of a single node to a task before each of its starts. */
@@ -155,7 +155,7 @@ public final class Runner {
     /** Runs a program on PostgreSQL, in real time. The environment must be unused. */
     public static Trace run(Program program, Set<Kind> kinds, PostgresEnvironment environment) {
         compileReleases(program, Style.ORIGINAL);
-        try (var log = new LogRecorder(any -> true)) {
+        try (var log = new LogRecorder(_ -> true)) {
             var world = new World(
                     program,
                     Style.ORIGINAL,

@@ -52,7 +52,7 @@ final class Shopkeeper {
             return;
         }
         int id = recorder.now().id();
-        var unused = shop(node).send(action.trade(), action.number(), id).thenRun(() -> acknowledged.put(id, action));
+        var _ = shop(node).send(action.trade(), action.number(), id).thenRun(() -> acknowledged.put(id, action));
         if (action.trade() == Trade.SELL) {
             unlessUnavailable(() -> startReport(node));
         } else if (action.trade() == Trade.ERASE) {

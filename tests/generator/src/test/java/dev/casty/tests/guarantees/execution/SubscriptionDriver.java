@@ -54,12 +54,12 @@ final class SubscriptionDriver {
     void publish(ActorSystem node, Action.Publish action) {
         var publish = new Topic.Publish(events + 1, action.events());
         events += action.events();
-        var unused = TopicRef.of(node, action.topic()).askAsync(publish, Client.ASK_TIMEOUT);
+        var _ = TopicRef.of(node, action.topic()).askAsync(publish, Client.ASK_TIMEOUT);
     }
 
     void poke(ActorSystem node, Action.Poke action) {
         failures.merge(action.listener(), action.fails() ? 1 : 0, Integer::sum);
-        var unused = ListenerRef.of(node, action.listener())
+        var _ = ListenerRef.of(node, action.listener())
                 .askAsync(new Listener.Poke(action.fails()), Client.ASK_TIMEOUT)
                 .thenRun(() -> subscribed.add(action.listener()));
     }

@@ -68,7 +68,7 @@ final class Timeline {
     private void perform(Action action) {
         switch (action) {
             case Action.Ask ask -> {
-                var unused = ask(ask.node(), ask.actor(), ask.commands());
+                var _ = ask(ask.node(), ask.actor(), ask.commands());
             }
             case Action.Respawn respawn -> respawn(respawn);
             case Action.AskOnce ask -> {
@@ -109,7 +109,7 @@ final class Timeline {
         var tell = new Command.Tell(Action.Respawn.ACTOR, List.of(new Command.Change()));
         var watch = new Command.Watch(Action.Respawn.ACTOR, List.of());
         advanceTo(Math.max(Program.REBALANCING_MILLIS, now()));
-        var unusedFirst = ask(respawn.node(), Action.Respawn.USER, List.of(tell));
+        var _ = ask(respawn.node(), Action.Respawn.USER, List.of(tell));
         advanceTo(now() + Action.Respawn.MILLIS);
 
         var deletion = ask(respawn.deletingNode(), Action.Respawn.ACTOR, List.of(new Command.Delete()));
@@ -119,7 +119,7 @@ final class Timeline {
         }
         var deleted = world.recorder().now();
         boolean isAcknowledged = deletion.state() == Future.State.SUCCESS;
-        var unusedSecond = ask(respawn.node(), Action.Respawn.USER, List.of(watch, tell));
+        var _ = ask(respawn.node(), Action.Respawn.USER, List.of(watch, tell));
         advanceTo(now() + Action.Respawn.MILLIS);
         if (isAcknowledged) {
             world.recorder().add(new Respawned(world.recorder().now(), deleted));

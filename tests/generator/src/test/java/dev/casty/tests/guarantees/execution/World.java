@@ -79,7 +79,7 @@ public final class World {
     }
 
     Client client(Release release) {
-        return clients.computeIfAbsent(release, any -> {
+        return clients.computeIfAbsent(release, _ -> {
             try {
                 return loader(release)
                         .loadClass(ReleaseLoader.PACKAGE + ".TypedClient")
@@ -95,7 +95,7 @@ public final class World {
     /** Observes a system. Actors call this too, because they may start before a joining node is returned. */
     public void attach(ActorSystem system) {
         if (!witnesses.containsKey(system)) {
-            listeners.computeIfAbsent(system, any -> system.listen(new EventRecorder(recorder)));
+            listeners.computeIfAbsent(system, _ -> system.listen(new EventRecorder(recorder)));
             witnesses.put(system, system.actor("witness", WitnessRef.spec()));
         }
     }
@@ -131,7 +131,7 @@ public final class World {
      * rollback does.
      */
     public List<Cancellable> timers(Object instance) {
-        return timers.computeIfAbsent(instance, any -> new ArrayList<>());
+        return timers.computeIfAbsent(instance, _ -> new ArrayList<>());
     }
 
     /** Runs a task on a thread of the system. */
@@ -150,7 +150,7 @@ public final class World {
 
     /** Checks that no rollback has replaced a behavior of an instance, because its callbacks would still change the old one. */
     public void requireSameBehavior(Object instance, int since, Object behavior) {
-        if (behaviors.computeIfAbsent(List.of(instance, since), any -> behavior) != behavior) {
+        if (behaviors.computeIfAbsent(List.of(instance, since), _ -> behavior) != behavior) {
             unexpected(new IllegalStateException("a rollback has replaced the behavior of attempt " + since));
         }
     }

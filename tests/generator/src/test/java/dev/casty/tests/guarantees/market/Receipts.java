@@ -57,7 +57,7 @@ public final class Receipts {
             boolean hasSucceeded = receipt.hasSucceeded();
             var attempt = market.askOnce(receipt.sale, receipt.sale.timeout());
             receipt.attempts.add(attempt);
-            var unused = attempt.whenComplete((any, failure) -> {
+            var _ = attempt.whenComplete((_, failure) -> {
                 if (hasSucceeded && wasShed(attempt)) {
                     problems.add("the repetition of " + receipt.sale + " was shed, although it has succeeded");
                 }

@@ -82,7 +82,7 @@ final class Commits {
         var paths = new TreeMap<Integer, List<Attempt>>();
         attempts.values().stream()
                 .filter(each -> isCommitted(each.id()))
-                .forEach(each -> paths.computeIfAbsent(incarnation(each.id()), any -> new ArrayList<>())
+                .forEach(each -> paths.computeIfAbsent(incarnation(each.id()), _ -> new ArrayList<>())
                         .add(each));
         return List.copyOf(paths.values());
     }
@@ -206,7 +206,7 @@ final class Commits {
                 .filter(each -> each.result() == Result.HANDLED)
                 .flatMap(each -> each.commands().stream()
                         .filter(Command.Change.class::isInstance)
-                        .map(any -> each.id()))
+                        .map(_ -> each.id()))
                 .toList();
         if (violations.isEmpty() && !expected.equals(snapshot.changes())) {
             violations.add(Violation.of(Kind.PARTIAL_STATE, "expected the changes %s in %s", expected, snapshot));

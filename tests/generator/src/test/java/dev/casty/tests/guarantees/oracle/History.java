@@ -57,7 +57,7 @@ final class History {
         all(Effect.class).forEach(each -> effects.put(each.id(), each));
         byOrigin = effects.values().stream().collect(groupingBy(Effect::origin));
         for (var effect : effects.values()) {
-            commands.computeIfAbsent(effect.handler(), any -> new HashSet<>())
+            commands.computeIfAbsent(effect.handler(), _ -> new HashSet<>())
                     .addAll(effect.command().body());
         }
         attempts = all(Attempt.class).stream().collect(groupingBy(Attempt::effect));
@@ -75,7 +75,7 @@ final class History {
 
     @SuppressWarnings("unchecked") // each list is stored under the class of its elements
     <T extends Observation> List<T> all(Class<T> type) {
-        return (List<T>) byType.computeIfAbsent(type, any -> trace.all(type));
+        return (List<T>) byType.computeIfAbsent(type, _ -> trace.all(type));
     }
 
     Commits commits() {
@@ -160,7 +160,7 @@ final class History {
     List<String> deliveryIds(Effect effect) {
         var seen = effect.isCall()
                 ? calls(effect).stream().map(Called::deliveryId)
-                : attempts(effect).stream().filter(any -> effect.isDelivery()).map(Attempt::deliveryId);
+                : attempts(effect).stream().filter(_ -> effect.isDelivery()).map(Attempt::deliveryId);
         return seen.filter(each -> !each.isEmpty()).distinct().toList();
     }
 

@@ -37,7 +37,7 @@ final class Promises {
         }
         var created = new HashMap<Integer, Carried>();
         for (var value : history.all(Carried.class)) {
-            var first = created.computeIfAbsent(value.effect(), any -> value);
+            var first = created.computeIfAbsent(value.effect(), _ -> value);
             if (history.effect(value.effect()) == null
                     || value.amount() != first.amount()
                     || value.length() != first.length()

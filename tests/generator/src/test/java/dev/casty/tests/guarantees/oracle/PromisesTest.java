@@ -116,7 +116,7 @@ class PromisesTest {
         var effect = commit(Command.Terms.PLAIN);
         trace.add(at -> new Limited(at, effect.id(), limit));
         deploy();
-        IntStream.range(0, failures).forEach(any -> trace.attempt(effect, 0, Observation.Result.FAILED));
+        IntStream.range(0, failures).forEach(_ -> trace.attempt(effect, 0, Observation.Result.FAILED));
         trace.add(at -> new Inspected(at, "a", Set.of(), List.of(new Parked("id-" + effect.id(), "b"))));
 
         assertViolation(0, expected);

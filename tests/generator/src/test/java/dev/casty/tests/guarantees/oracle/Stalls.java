@@ -75,7 +75,7 @@ final class Stalls {
             if (effect.id() < probing.id() && !hasArrived(effect)) {
                 var kind = stashed ? Kind.STASH_BLOCKS_CHANNEL : Kind.DELIVERY_STALLED;
                 return Optional.of(Violation.of(kind, "%s had not arrived at %s", effect, probing))
-                        .filter(any -> isReachable(effect));
+                        .filter(_ -> isReachable(effect));
             }
             stashed |= !history.attempts(effect, Result.STASHED).isEmpty();
         }
@@ -187,15 +187,15 @@ final class Stalls {
             return Optional.empty();
         } else if (!History.repeats(effect)) {
             return Optional.of(Kind.REMINDER_STALLED)
-                    .filter(any -> entry.isDueSoonAfter(lastProgress) && !hasArrived(effect));
+                    .filter(_ -> entry.isDueSoonAfter(lastProgress) && !hasArrived(effect));
         } else if (history.has(Fault.CLOCK_JUMP)) {
             // After a restart, a series returns to its schedule only when its actor is activated.
             return Optional.of(Kind.TICKS_END_AFTER_CLOCK_JUMP)
-                    .filter(any -> !hasTicked(entry) && !mayMoveWhileClockIsAhead());
+                    .filter(_ -> !hasTicked(entry) && !mayMoveWhileClockIsAhead());
         }
         return Optional.of(
                         ReminderTable.isFromStartHook(entry) ? Kind.START_HOOK_POSTPONES_REMINDER : Kind.TICKS_MISSED)
-                .filter(any -> entry.dueMillis() + TICK_TOLERANCE_MILLIS < probing.wallMillis());
+                .filter(_ -> entry.dueMillis() + TICK_TOLERANCE_MILLIS < probing.wallMillis());
     }
 
     private boolean hasTicked(ReminderTable.Entry entry) {

@@ -37,7 +37,7 @@ final class Streams {
         var violations = new ArrayList<Violation>();
         var byPosition = new HashMap<String, EventRead>();
         for (var read : history.all(EventRead.class)) {
-            var other = byPosition.computeIfAbsent(read.position(), any -> read);
+            var other = byPosition.computeIfAbsent(read.position(), _ -> read);
             if (!eventOf(other).equals(eventOf(read))) {
                 violations.add(Violation.of(Kind.POSITION_REUSED, "%s and %s have the same position", other, read));
             }

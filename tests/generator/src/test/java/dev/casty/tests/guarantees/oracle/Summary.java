@@ -56,7 +56,7 @@ public record Summary(List<String> commits, Map<String, List<String>> orders, Ma
         var time = !effect.isDelivery() || !restarts(history) ? " in step " + stepAt(history, attempt.id()) : "";
         commits.add(attempt.actor() + " committed " + message + time);
         switch (effect.command()) {
-            case Command.Tell tell -> addInOrder(effect.sender(), attempt.actor(), message);
+            case Command.Tell _ -> addInOrder(effect.sender(), attempt.actor(), message);
             case Command.Watch watch -> addInOrder(watch.target(), attempt.actor(), message);
             default -> {}
         }
@@ -69,7 +69,7 @@ public record Summary(List<String> commits, Map<String, List<String>> orders, Ma
     }
 
     private void addInOrder(String sender, String receiver, String message) {
-        orders.computeIfAbsent(sender + " to " + receiver, any -> new ArrayList<>())
+        orders.computeIfAbsent(sender + " to " + receiver, _ -> new ArrayList<>())
                 .add(message);
     }
 

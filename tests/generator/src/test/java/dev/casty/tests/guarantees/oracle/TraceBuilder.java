@@ -57,7 +57,7 @@ final class TraceBuilder {
                 var receiver = switch (created) {
                     case Command.Deliver deliver -> deliver.receiver();
                     case Command.Invoke invoke -> invoke.receiver();
-                    case Command.Call call -> Program.GATEWAY;
+                    case Command.Call _ -> Program.GATEWAY;
                     default -> actor;
                 };
                 add(at -> new Effect(at, attempt.id(), actor, receiver, created));

@@ -40,7 +40,7 @@ final class DeploymentGenerator {
     private List<Action> interleave(Program program, List<Action> steps) {
         var actions = program.actions();
         var positions = steps.stream()
-                .map(any -> choices.between(1, actions.size()))
+                .map(_ -> choices.between(1, actions.size()))
                 .sorted()
                 .toList();
         var all = new ArrayList<>(actions);

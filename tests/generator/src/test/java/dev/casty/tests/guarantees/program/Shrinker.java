@@ -88,7 +88,7 @@ public final class Shrinker {
                         .map(each -> new Action.Atomic(atomic.node(), each, atomic.aborts()));
             // Hoisting a command out of a step could add a race.
             case Action.Step step ->
-                smaller(step.commands(), any -> Stream.empty())
+                smaller(step.commands(), _ -> Stream.empty())
                         .map(each -> new Action.Step(step.node(), step.actor(), step.way(), each));
             case Action.Deploy deploy ->
                 Stream.of(new Action.Deploy(deploy.release(), true, false))

@@ -51,7 +51,7 @@ public final class Listener {
     @OnStart
     void start(ListenerContext ctx) {
         if (endings.isEmpty()) {
-            var unused = ctx.subscribe(TopicRef.of(ctx, topicOf(key)), position);
+            var _ = ctx.subscribe(TopicRef.of(ctx, topicOf(key)), position);
         }
     }
 

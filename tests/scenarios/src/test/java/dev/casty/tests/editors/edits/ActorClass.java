@@ -101,8 +101,8 @@ final class ActorClass extends Declared {
     private String handler(MessageClass message, int copy, SourceText file) {
         var parameters = Stream.of(
                         message.isOperation() ? message.parameters(file) : Stream.of(message.in(file) + " message"),
-                        Stream.of(name + "Context ctx").filter(any -> isClosed),
-                        Stream.of("int again").filter(any -> message.isOperation() && copy > 0))
+                        Stream.of(name + "Context ctx").filter(_ -> isClosed),
+                        Stream.of("int again").filter(_ -> message.isOperation() && copy > 0))
                 .flatMap(each -> each)
                 .collect(joining(", "));
         var annotation = usesMethods && !message.isOperation() ? "@On(" + message.in(file) + ".class)" : "@On";

@@ -38,7 +38,7 @@ final class Application {
     }
 
     <T extends Declared> Optional<T> any(Class<T> kind) {
-        return any(kind, each -> true);
+        return any(kind, _ -> true);
     }
 
     <T extends Declared> Optional<T> any(Class<T> kind, Predicate<? super T> filter) {

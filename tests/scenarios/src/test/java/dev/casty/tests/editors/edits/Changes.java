@@ -13,7 +13,7 @@ record Changes(Application app) {
     void begin() {
         List<Supplier<Optional<String>>> additions =
                 List.of(this::addException, this::addRule, this::addValue, this::addActor);
-        additions.forEach(each -> List.of(1, 2, 3).forEach(any -> each.get()));
+        additions.forEach(each -> List.of(1, 2, 3).forEach(_ -> each.get()));
         changeRule();
         addUnion();
         addSaga();
@@ -186,7 +186,7 @@ record Changes(Application app) {
             switch (app.random.nextInt(7)) {
                 case 0 -> actor.behaviors.add(app.newName("Phase"));
                 case 1 -> removeAny(actor.behaviors);
-                case 2 -> actor.behaviors.replaceAll(any -> app.newName("Phase"));
+                case 2 -> actor.behaviors.replaceAll(_ -> app.newName("Phase"));
                 case 3 -> app.anyFor(actor, ValueClass.class).ifPresent(actor.fields::add);
                 case 4 -> actor.isDurable = !actor.isDurable;
                 case 5 -> actor.called = app.anyMessageFor(actor).orElse(null);

@@ -72,7 +72,7 @@ public final class Developer {
                 files.put(path, text.substring(0, random.nextInt(text.indexOf('{') + 1, text.lastIndexOf('}') + 1)));
                 plan(description + ", halfway through " + path, false);
             }
-            files.compute(path, (any, old) -> text);
+            files.compute(path, (_, old) -> text);
             if (changed.isEmpty()) {
                 plan(description, true);
             } else if (savesEachFile) {

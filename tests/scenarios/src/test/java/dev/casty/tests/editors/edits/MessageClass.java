@@ -29,7 +29,7 @@ final class MessageClass extends ValueClass {
 
     /** Returns a call through a ref. */
     String call(String ref, SourceText file) {
-        var arguments = parameters(file).map(any -> "null").collect(joining(", "));
+        var arguments = parameters(file).map(_ -> "null").collect(joining(", "));
         return isOperation()
                 ? ref + "." + handler + "(" + arguments + ")"
                 : ref + ".ask(new " + in(file) + "(" + arguments + "))";

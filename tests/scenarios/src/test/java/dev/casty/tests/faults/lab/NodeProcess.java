@@ -108,7 +108,7 @@ public final class NodeProcess implements AutoCloseable {
     private boolean await() {
         try {
             return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -186,7 +186,7 @@ final class ClientHistory implements Site.Listener {
         return switch (message) {
             case Guestbook.Sign(var guest) -> guest;
             case Guestbook.SignOnce(var guest) -> guest;
-            case Guestbook.SignSlowly(var guest, var work) -> guest;
+            case Guestbook.SignSlowly(var guest, var _) -> guest;
             default -> "";
         };
     }

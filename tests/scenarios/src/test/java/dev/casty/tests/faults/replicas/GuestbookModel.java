@@ -17,7 +17,7 @@ final class GuestbookModel implements Model<List<String>, Record, List<String>> 
             case Guestbook.Sign(var guest) -> signed(state, guest);
             case Guestbook.SignOnce(var guest) ->
                 state.contains(guest) ? new Step<>(state, state) : signed(state, guest);
-            case Guestbook.SignSlowly(var guest, var work) -> signed(state, guest);
+            case Guestbook.SignSlowly(var guest, var _) -> signed(state, guest);
             case Guestbook.Read() -> new Step<>(state, state);
             default -> throw new IllegalArgumentException("not part of the model: " + input);
         };

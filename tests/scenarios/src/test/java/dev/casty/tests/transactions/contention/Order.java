@@ -96,7 +96,7 @@ record Order(
             return seen;
         } catch (Declined e) {
             seen.add(Access.parse(String.valueOf(e.getMessage())));
-        } catch (CancellationException e) {
+        } catch (CancellationException _) {
             // The block's own exception is an answer too.
         }
         return seen.stream().map(Access::asRead).toList();

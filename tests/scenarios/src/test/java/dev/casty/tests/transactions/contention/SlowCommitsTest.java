@@ -134,7 +134,7 @@ class SlowCommitsTest {
     @Test
     void aFailureThatMayRestOnARefusedCommitIsRetried() {
         simulate((sim, purses) -> {
-            var unused = queueCredits(sim, purses);
+            var _ = queueCredits(sim, purses);
             var second = sim.system().transaction(purses.get(1), purses.get(2)).once("second");
             var seen = new ArrayList<Access>();
             refusesNext = true;
@@ -153,7 +153,7 @@ class SlowCommitsTest {
     void aQueryOfTheEventLogWaitsForTheQueuedCommit() {
         simulate((sim, purses) -> {
             var booth = BoothRef.of(sim.system(), 0);
-            var unused = start(
+            var _ = start(
                     sim.system(),
                     sim.system().transaction(booth),
                     tx -> booth.within(tx).ask(new Booth.Issue()));
@@ -171,7 +171,7 @@ class SlowCommitsTest {
     @Test
     void aReminderFiresAlthoughItWasDueBeforeItsCommitWasQueued() {
         simulate((sim, purses) -> {
-            var unused = queueCredits(sim, purses);
+            var _ = queueCredits(sim, purses);
 
             sim.system()
                     .transaction(purses.get(1), purses.get(2))
@@ -192,7 +192,7 @@ class SlowCommitsTest {
             purse.ask(CREDIT);
             sim.cutJournal(0, true);
 
-            var unused = start(
+            var _ = start(
                     system, system.transaction(purse), tx -> purse.within(tx).ask(CREDIT));
             sim.advance(MOMENT);
 
