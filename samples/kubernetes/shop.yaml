@@ -65,7 +65,7 @@ spec:
             - {name: LOG_LEVEL, value: info}
             - {name: EVENTS_LEVEL, value: info}
             - name: JAVA_TOOL_OPTIONS # The rest of the memory is for threads, buffers and the JVM itself.
-              value: -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
+              value: -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:+UseCompactObjectHeaders
           ports:
             - {name: http, containerPort: 8080}
             - {name: cluster, containerPort: 7100}

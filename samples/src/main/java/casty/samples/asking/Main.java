@@ -10,75 +10,73 @@ import java.util.concurrent.CompletableFuture;
 
 /** Demonstrates asks: blocking and asynchronous calls, deferred replies, timeouts and failures. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         try (var system = ActorSystem.create()) {
             BankRef bank = system.actor("bank", BankRef.spec(new BigDecimal("100")));
             TillRef till = system.actor("till", TillRef.spec(bank));
 
-            System.out.println("-- an ask inside a handler");
-            System.out.println(till.ask(new Till.Pay("ada", new BigDecimal("40"))));
+            IO.println("-- an ask inside a handler");
+            IO.println(till.ask(new Till.Pay("ada", new BigDecimal("40"))));
 
-            System.out.println("-- asynchronous asks");
+            IO.println("-- asynchronous asks");
             // region async
             CompletableFuture<Receipt> ada = bank.askAsync(new Bank.Charge("ada", new BigDecimal("5")));
             CompletableFuture<Receipt> bob = bank.askAsync(new Bank.Charge("bob", new BigDecimal("7")));
             BigDecimal sum =
                     ada.thenCombine(bob, (a, b) -> a.amount().add(b.amount())).join();
-            System.out.println("charged " + sum);
+            IO.println("charged " + sum);
             // endregion async
 
-            System.out.println("-- pipeToSelf");
-            System.out.println(till.ask(new Till.PayLater("bob", new BigDecimal("60"))));
-            System.out.println(till.ask(new Till.PayLater("eve", new BigDecimal("600"))));
-            System.out.println(till.ask(new Till.GetReceipts()).size() + " receipts, "
-                    + bank.ask(new Bank.CountCharges()) + " charges tried");
+            IO.println("-- pipeToSelf");
+            IO.println(till.ask(new Till.PayLater("bob", new BigDecimal("60"))));
+            IO.println(till.ask(new Till.PayLater("eve", new BigDecimal("600"))));
+            IO.println(till.ask(new Till.GetReceipts()).size() + " receipts, " + bank.ask(new Bank.CountCharges())
+                    + " charges tried");
 
-            System.out.println("-- a deferred reply");
+            IO.println("-- a deferred reply");
             // region later
             ParcelRef parcel = system.actor("parcel", ParcelRef.spec());
             CompletableFuture<String> arrival = parcel.askAsync(new Parcel.AwaitArrival());
             parcel.ask(new Parcel.Arrived("the corner shop"));
-            System.out.println("collect it at " + arrival.join());
+            IO.println("collect it at " + arrival.join());
             // endregion later
 
-            System.out.println("-- a timeout");
+            IO.println("-- a timeout");
             // region timeout
             try {
                 parcel.ask(new Parcel.AwaitArrival(), Duration.ofMillis(50));
             } catch (AskTimeoutException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
             // endregion timeout
 
-            System.out.println("-- a failure");
+            IO.println("-- a failure");
             // region failure
             try {
                 bank.ask(new Bank.Charge("eve", new BigDecimal("600")));
             } catch (ActorFailedException e) {
-                System.out.println(e.getCause());
+                IO.println(e.getCause());
             }
             // endregion failure
 
-            System.out.println("-- the actor has stopped");
+            IO.println("-- the actor has stopped");
             // region stopped
             system.stop(parcel);
             try {
                 parcel.ask(new Parcel.AwaitArrival());
             } catch (ActorStoppedException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
             // endregion stopped
 
-            System.out.println("-- a deadlock");
+            IO.println("-- a deadlock");
             // region cycle
             StockRef stock = system.actor("stock", StockRef.spec());
             SupplierRef supplier = system.actor("supplier", SupplierRef.spec());
             try {
                 stock.ask(new Stock.Reorder("teapot", supplier));
             } catch (ActorFailedException e) {
-                System.out.println(rootOf(e).getMessage());
+                IO.println(rootOf(e).getMessage());
             }
             // endregion cycle
         }

@@ -11,10 +11,8 @@ final class Main {
     private static final int KILLS = 3;
     private static final int MOST_MILLIS = 500;
 
-    private Main() {}
-
     /** The optional arguments are the number of kills and the number of nodes, which is 1 or 3. */
-    public static void main(String[] args) throws Exception {
+    void main(String[] args) throws Exception {
         int kills = args.length == 0 ? KILLS : Integer.parseInt(args[0]);
         boolean isCluster = args.length > 1 && args[1].equals("3");
         var folder = Files.createTempDirectory("checkout");
@@ -34,12 +32,12 @@ final class Main {
         for (int i = 0; i < kills; i++) {
             killed.runAndKill();
         }
-        System.out.println("the shop was killed " + kills + " times");
+        IO.println("the shop was killed " + kills + " times");
         // region compare
         try (var system = Shop.start(folder)) {
             var books = new Books(system);
             books.compare(List.of(killed), bank);
-            System.out.println(books);
+            IO.println(books);
         }
         // endregion compare
     }

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 
 /** The shop in a single process. */
 final class Shop {
-    private Shop() {}
-
     // region shop
     static ActorSystem start(Path journal) {
         return ActorSystem.builder().journal(FileJournal.at(journal)).build();
@@ -17,12 +15,12 @@ final class Shop {
     /** Serves every third customer until the process dies, and prints each order that is started or accepted. */
     static void serve(ActorSystem system, int first) throws InterruptedException {
         for (int customer = first; ; customer += 3) {
-            System.out.println("begun " + customer);
+            IO.println("begun " + customer);
             try {
                 var cart = CartRef.of(system, customer);
                 cart.ask(new Cart.Take(1 + customer % 5));
                 if (customer % 4 != 0 && cart.ask(new Cart.CheckOut()) == Cart.Stage.CHECKED_OUT) {
-                    System.out.println("accepted " + customer);
+                    IO.println("accepted " + customer);
                 }
             } catch (AskException _) {
                 // Without a reply the customer leaves. The cart still finishes by itself.
@@ -33,8 +31,8 @@ final class Shop {
     // endregion shop
 
     /** The arguments are the journal directory and the first customer number. */
-    public static void main(String[] args) throws InterruptedException {
-        System.out.println("open");
+    void main(String[] args) throws InterruptedException {
+        IO.println("open");
         try (var system = start(Path.of(args[0]))) {
             serve(system, Integer.parseInt(args[1]));
         }

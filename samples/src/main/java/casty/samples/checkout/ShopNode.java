@@ -11,8 +11,6 @@ import java.util.List;
 final class ShopNode {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private ShopNode() {}
-
     // region node
     /** Starts a node, and blocks until it has joined the cluster. */
     static ClusterSystem start(Path journal, String address, List<String> all) {
@@ -31,8 +29,8 @@ final class ShopNode {
      * The arguments are the journal directory,  the first customer number, this node's address and the
      * addresses of all nodes.
      */
-    public static void main(String[] args) throws InterruptedException {
-        System.out.println("open");
+    void main(String[] args) throws InterruptedException {
+        IO.println("open");
         try (var system = start(Path.of(args[0]), args[2], List.of(args).subList(3, args.length))) {
             Shop.serve(system, Integer.parseInt(args[1]));
         }

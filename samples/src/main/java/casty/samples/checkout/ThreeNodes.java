@@ -52,12 +52,12 @@ final class ThreeNodes {
             }
             return node;
         });
-        System.out.println("nodes of the shop were killed " + kills + " times");
+        IO.println("nodes of the shop were killed " + kills + " times");
         var systems = together(node -> ShopNode.start(journal(node), addresses.get(node), addresses));
         try {
             var books = new Books(systems.getFirst());
             books.compare(processes, bank);
-            System.out.println(books);
+            IO.println(books);
         } finally {
             together(node -> {
                 systems.get(node).close();

@@ -7,17 +7,15 @@ import java.util.concurrent.CountDownLatch;
 
 /** Demonstrates child actors: a cart that supervises a validator, and shelves that restart together. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) throws InterruptedException {
+    void main() throws InterruptedException {
         try (var system = ActorSystem.create()) {
             // region cart
             CartRef cart = system.actor("cart", CartRef.spec());
-            System.out.println(cart.ask(new Cart.AddItem("teapot")));
-            System.out.println(cart.ask(new Cart.AddItem("unicorn")));
-            System.out.println(cart.ask(new Cart.AddItem("")));
-            System.out.println(cart.ask(new Cart.AddItem("kettle")));
-            System.out.println(cart.ask(new Cart.DismissValidator()));
+            IO.println(cart.ask(new Cart.AddItem("teapot")));
+            IO.println(cart.ask(new Cart.AddItem("unicorn")));
+            IO.println(cart.ask(new Cart.AddItem("")));
+            IO.println(cart.ask(new Cart.AddItem("kettle")));
+            IO.println(cart.ask(new Cart.DismissValidator()));
             // endregion cart
         }
 
@@ -32,7 +30,7 @@ final class Main {
             shelves.get(1).send(new Shelf.Put(90));
             restarts.await();
             for (ShelfRef shelf : shelves) {
-                System.out.println(shelf.path() + " holds " + shelf.ask(new Shelf.CountBoxes()));
+                IO.println(shelf.path() + " holds " + shelf.ask(new Shelf.CountBoxes()));
             }
             // endregion shelves
         }

@@ -7,26 +7,24 @@ import java.util.stream.IntStream;
 
 /** Starts a cluster of three processes, kills one, and shows its actor restarting on another node. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
+    void main() throws IOException, InterruptedException {
         try (var first = NodeProcess.start();
                 var second = NodeProcess.start(first.address());
                 var third = NodeProcess.start(second.address())) {
             var nodes = List.of(first.address(), second.address(), third.address());
-            System.out.println("node 2 joined: " + first.await("JOINED").equals(second.address()));
-            System.out.println("node 3 joined: " + first.await("JOINED").equals(third.address()));
+            IO.println("node 2 joined: " + first.await("JOINED").equals(second.address()));
+            IO.println("node 3 joined: " + first.await("JOINED").equals(third.address()));
 
             var page = pageOn(third, first);
-            System.out.println("a page on node 3, visited from node 1: " + visits(first.visit(page)));
-            System.out.println("the same page, visited from node 2: " + visits(second.visit(page)));
+            IO.println("a page on node 3, visited from node 1: " + visits(first.visit(page)));
+            IO.println("the same page, visited from node 2: " + visits(second.visit(page)));
 
             third.kill();
-            System.out.println(
+            IO.println(
                     "node 3 is killed; node 1 notices: " + first.await("FAILED").equals(third.address()));
             var visited = first.visit(page);
-            System.out.println("the page is on another node: " + (nodes.indexOf(visited[0]) < 2));
-            System.out.println("and starts with empty state: " + visits(visited));
+            IO.println("the page is on another node: " + (nodes.indexOf(visited[0]) < 2));
+            IO.println("and starts with empty state: " + visits(visited));
             if (System.getenv("DASHBOARD") != null) {
                 System.err.println("The nodes go on until you press Enter.");
                 System.in.read();

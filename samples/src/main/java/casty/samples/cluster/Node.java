@@ -11,19 +11,17 @@ import java.nio.charset.StandardCharsets;
 
 /** A cluster node that reads page names from standard input and visits each page. */
 final class Node {
-    private Node() {}
-
     /** The arguments are the addresses of seed nodes. The first node has none. */
-    public static void main(String[] seeds) throws IOException {
+    void main(String[] seeds) throws IOException {
         // region node
         var config = ClusterConfig.local().port(0).seeds(seeds).build();
         try (var system = ClusterSystem.start(config)) {
-            system.onMemberEvent(event -> System.out.println(event.kind() + " " + event.member()));
+            system.onMemberEvent(event -> IO.println(event.kind() + " " + event.member()));
             if (System.getenv("DASHBOARD") != null) {
                 System.err.println(system.nodeId() + " is shown at "
                         + Dashboard.start(system).address());
             }
-            System.out.println("READY " + system.address());
+            IO.println("READY " + system.address());
             var names = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (var name = names.readLine(); name != null; name = names.readLine()) {
                 visit(system, name);
@@ -37,9 +35,9 @@ final class Node {
         PageRef page = PageRef.of(system, name);
         try {
             var visited = page.ask(new Page.Visit("ada"));
-            System.out.println("VISITED " + visited.nodeId() + " " + visited.visits());
+            IO.println("VISITED " + visited.nodeId() + " " + visited.visits());
         } catch (AskException e) {
-            System.out.println("FAILED " + e.getMessage());
+            IO.println("FAILED " + e.getMessage());
         }
     }
     // endregion visit

@@ -6,15 +6,13 @@ import java.time.Duration;
 
 /** Demonstrates a failover in one JVM: starts three nodes, and kills the node that runs a durable actor. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         // region failover
         var timeout = Duration.ofMinutes(1);
         try (var cluster = DevelopmentCluster.start(3)) {
             WishlistRef wishlist = WishlistRef.of(cluster.node(0), "ada");
             var before = wishlist.once("wish-1").ask(new Wishlist.Add("teapot"), timeout);
-            System.out.println("before the failure: " + before.articles());
+            IO.println("before the failure: " + before.articles());
 
             var nodeIds = cluster.nodes().stream().map(ClusterSystem::nodeId).toList();
             int owner = nodeIds.indexOf(before.nodeId());
@@ -22,8 +20,8 @@ final class Main {
 
             WishlistRef fromSurvivor = WishlistRef.of(cluster.node((owner + 1) % 3), "ada");
             var after = fromSurvivor.once("wish-2").ask(new Wishlist.Add("kettle"), timeout);
-            System.out.println("after the failover: " + after.articles());
-            System.out.println("on another node: " + !after.nodeId().equals(before.nodeId()));
+            IO.println("after the failover: " + after.articles());
+            IO.println("on another node: " + !after.nodeId().equals(before.nodeId()));
         }
         // endregion failover
     }

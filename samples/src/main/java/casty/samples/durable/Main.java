@@ -13,9 +13,7 @@ import org.apache.commons.io.file.PathUtils;
 final class Main {
     private static final int ORDERS = 200;
 
-    private Main() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
+    void main() throws IOException, InterruptedException {
         var directory = Files.createTempDirectory("durable-cart");
         try {
             killShop(directory);
@@ -43,7 +41,7 @@ final class Main {
             while (acknowledged < ORDERS && lines.readLine() != null) {
                 acknowledged++;
             }
-            System.out.println(acknowledged + " orders acknowledged; kill -9");
+            IO.println(acknowledged + " orders acknowledged; kill -9");
         } finally {
             shop.destroyForcibly().waitFor();
         }
@@ -55,14 +53,14 @@ final class Main {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = CartRef.of(system, "ada");
             int items = cart.ask(new Cart.CountItems());
-            System.out.println("nothing is lost: " + (items >= ORDERS));
+            IO.println("nothing is lost: " + (items >= ORDERS));
             cart.ask(new Cart.Checkout());
         }
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = CartRef.of(system, "ada");
             cart.ask(new Cart.AddItem("kettle", 1));
         } catch (UnhandledMessageException e) {
-            System.out.println(e.getMessage());
+            IO.println(e.getMessage());
         }
         // endregion back
     }
@@ -73,7 +71,7 @@ final class Main {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = CartRef.of(system, "ada");
             cart.ask(new Cart.Deliver());
-            System.out.println("items in Ada's next cart: " + cart.ask(new Cart.CountItems()));
+            IO.println("items in Ada's next cart: " + cart.ask(new Cart.CountItems()));
         }
         // endregion deliver
     }
@@ -87,7 +85,7 @@ final class Main {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             StoreRef store = system.actor("store", StoreRef.spec());
             CartRef cart = store.ask(new Store.FindCart("eve"));
-            System.out.println("items in Eve's cart: " + cart.ask(new Cart.CountItems()));
+            IO.println("items in Eve's cart: " + cart.ask(new Cart.CountItems()));
         }
     }
 }

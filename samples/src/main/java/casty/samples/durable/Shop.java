@@ -6,16 +6,14 @@ import java.nio.file.Path;
 
 /** Adds items to a cart until the process is killed. */
 final class Shop {
-    private Shop() {}
-
-    public static void main(String[] args) {
+    void main(String[] args) {
         // region shop
         var journal = FileJournal.at(Path.of(args[0]));
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = CartRef.of(system, "ada");
             while (true) {
                 cart.ask(new Cart.AddItem("teapot", 1));
-                System.out.println("acknowledged"); // the change is on disk by now
+                IO.println("acknowledged"); // the change is on disk by now
             }
         }
         // endregion shop

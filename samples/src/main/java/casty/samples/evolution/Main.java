@@ -8,9 +8,7 @@ import dev.casty.journal.MemoryJournal;
 
 /** Demonstrates schema evolution: a newer version of a class reads the state that an older version wrote. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         var journal = new MemoryJournal();
         lastYear(journal);
         today(journal);
@@ -29,7 +27,7 @@ final class Main {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             var cart = system.actor("ada", CartRef.spec());
             cart.ask(new casty.samples.evolution.after.Cart.AddItem("spoon", 12));
-            System.out.println(cart.ask(new casty.samples.evolution.after.Cart.Describe()));
+            IO.println(cart.ask(new casty.samples.evolution.after.Cart.Describe()));
         }
     }
 
@@ -37,8 +35,7 @@ final class Main {
         try (var system = ActorSystem.builder().journal(journal).build()) {
             system.actor("ada", WrongCartRef.spec()).ask(new WrongCart.Ship());
         } catch (AskException e) {
-            System.out.println(
-                    e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
+            IO.println(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
         }
     }
 }

@@ -6,9 +6,7 @@ import java.time.Duration;
 
 /** Demonstrates the basics: spawning an actor, sending it messages and asking it for replies. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         // region main
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("cart", CartRef.spec());
@@ -17,10 +15,10 @@ final class Main {
             cart.send(new Cart.AddItem("kettle", new BigDecimal("49.99")));
 
             BigDecimal total = cart.ask(new Cart.GetTotal());
-            System.out.println("total: " + total);
+            IO.println("total: " + total);
 
             int sold = cart.ask(new Cart.Checkout(), Duration.ofSeconds(10));
-            System.out.println("sold: " + sold + " items");
+            IO.println("sold: " + sold + " items");
         }
         // endregion main
 
@@ -30,8 +28,8 @@ final class Main {
             CartRef bob = system.actor("bob", CartRef.spec());
             CartRef adaAgain = system.actor("ada", CartRef.spec());
 
-            System.out.println("the same actor: " + ada.equals(adaAgain) + ", " + ada.equals(bob));
-            System.out.println("path: " + ada.path());
+            IO.println("the same actor: " + ada.equals(adaAgain) + ", " + ada.equals(bob));
+            IO.println("path: " + ada.path());
             // endregion names
         }
     }

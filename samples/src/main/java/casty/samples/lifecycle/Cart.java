@@ -28,13 +28,13 @@ final class Cart {
     @OnStart
     void load(CartContext ctx) {
         items.addAll(shelf.load(customer));
-        System.out.println(ctx.self().path() + " starts with " + items);
+        IO.println(ctx.self().path() + " starts with " + items);
     }
 
     @OnStop
     void save() {
         shelf.save(customer, items);
-        System.out.println(customer + "'s cart is on the shelf");
+        IO.println(customer + "'s cart is on the shelf");
     }
 
     @On

@@ -5,27 +5,25 @@ import dev.casty.ActorSystem;
 
 /** Demonstrates the lifecycle hooks that run when an actor starts and stops. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         // region days
         var shelf = new Shelf();
 
-        System.out.println("-- monday");
+        IO.println("-- monday");
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("ada", CartRef.spec("ada", shelf));
             cart.send(new Cart.AddItem("teapot"));
             cart.ask(new Cart.AddItem("kettle"));
         }
 
-        System.out.println("-- tuesday");
+        IO.println("-- tuesday");
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("ada", CartRef.spec("ada", shelf));
-            System.out.println("ada has " + cart.ask(new Cart.GetItems()));
+            IO.println("ada has " + cart.ask(new Cart.GetItems()));
         }
         // endregion days
 
-        System.out.println("-- wednesday");
+        IO.println("-- wednesday");
         try (var system = ActorSystem.create()) {
             // region again
             CartRef early = system.actor("bob", CartRef.spec("bob", shelf));
@@ -33,12 +31,12 @@ final class Main {
             early.ask(new Cart.Leave());
 
             CartRef late = system.actor("bob", CartRef.spec("bob", shelf));
-            System.out.println("bob has " + late.ask(new Cart.GetItems()));
-            System.out.println("the same actor: " + early.equals(late));
+            IO.println("bob has " + late.ask(new Cart.GetItems()));
+            IO.println("the same actor: " + early.equals(late));
             try {
                 early.ask(new Cart.GetItems());
             } catch (ActorStoppedException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
             // endregion again
         }

@@ -7,23 +7,21 @@ import java.util.concurrent.CompletableFuture;
 
 /** Calls a cart by method in each way, and sends it a message. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         try (var system = ActorSystem.create()) {
             // region call
             CartRef cart = system.actor("cart", CartRef.spec());
             cart.add("teapot", new BigDecimal("29.99"));
-            System.out.println("total: " + cart.total());
+            IO.println("total: " + cart.total());
             // endregion call
 
             cart.send().add("kettle", new BigDecimal("49.99"));
             CompletableFuture<BigDecimal> total = cart.askAsync().total();
-            System.out.println("with a kettle: " + total.join());
+            IO.println("with a kettle: " + total.join());
 
             cart.send(new SoldOut("teapot"));
             BigDecimal rest = cart.ask(Duration.ofSeconds(10)).total();
-            System.out.println("without the teapot: " + rest);
+            IO.println("without the teapot: " + rest);
         }
     }
 }

@@ -5,20 +5,18 @@ import dev.casty.NoReplyException;
 
 /** Demonstrates dedicated handlers for some messages, with a fallback handler for the rest. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         try (var system = ActorSystem.create()) {
             // region cart
             CartRef cart = system.actor("cart", CartRef.spec());
             cart.send(new CartMessage.AddItem("teapot"));
             cart.send(new CartMessage.AddItem("kettle"));
             cart.send(new CartMessage.RemoveItem("teapot"));
-            System.out.println(cart.ask(new CartMessage.Describe()));
+            IO.println(cart.ask(new CartMessage.Describe()));
 
             cart.ask(new CartMessage.Empty());
             int count = cart.ask(new CartMessage.CountItems());
-            System.out.println("after that: " + count);
+            IO.println("after that: " + count);
             // endregion cart
 
             // region forgetful
@@ -26,7 +24,7 @@ final class Main {
             try {
                 forgetful.ask(new CartMessage.CountItems());
             } catch (NoReplyException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
             // endregion forgetful
         }

@@ -12,9 +12,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Demonstrates health checks and Prometheus metrics. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) throws IOException {
+    void main() throws IOException {
         var system = ActorSystem.builder().name("shop").build();
         // region start
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -26,9 +24,9 @@ final class Main {
         try (system;
                 server) {
             sell(system);
-            System.out.println("GET /ready");
+            IO.println("GET /ready");
             get(server, "/ready").lines().forEach(System.out::println);
-            System.out.println("GET /metrics");
+            IO.println("GET /metrics");
             get(server, "/metrics"); // the first scrape discovers the actor classes
             get(server, "/metrics").lines().filter(Main::isOfInterest).sorted().forEach(System.out::println);
         }

@@ -34,14 +34,14 @@ final class Main implements AutoCloseable {
         this.folder = folder;
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    static void main() throws IOException, InterruptedException {
         if (SmallDisk.hasRunInside(Main.class)) {
             return;
         }
         var folder = Files.createTempDirectory("night-shift");
         try (var shop = new Main(folder)) {
             shop.open();
-            System.out.println("It is three in the morning, and something is wrong. Look at " + shop.page()
+            IO.println("It is three in the morning, and something is wrong. Look at " + shop.page()
                     + " and press Enter when you have found all five.");
             System.in.read();
         }
@@ -72,7 +72,7 @@ final class Main implements AutoCloseable {
         if (isSmall) {
             SmallDisk.fill(folder(3));
         } else {
-            System.out.println("There can be no small disk here, so only four things are wrong.");
+            IO.println("There can be no small disk here, so only four things are wrong.");
         }
         breakActors();
         Thread.ofVirtual().start(this::sell);

@@ -12,8 +12,6 @@ import java.util.List;
 final class Node {
     private static final int SEGMENT_BYTES = 64 * 1024;
 
-    private Node() {}
-
     /** Starts a node with its journal in the given directory. The first three of all nodes are the founders. */
     static ClusterSystem start(Path folder, String address, List<String> all) {
         var config = ClusterConfig.local()
@@ -29,10 +27,10 @@ final class Node {
     }
 
     /** Runs until it is killed. The arguments are the journal directory, this node's address and all addresses. */
-    public static void main(String[] arguments) throws IOException {
+    void main(String[] arguments) throws IOException {
         var all = List.of(arguments).subList(2, arguments.length);
         try (var node = start(Path.of(arguments[0]), arguments[1], all)) {
-            System.out.println("READY " + node.nodeId());
+            IO.println("READY " + node.nodeId());
             System.in.read();
         }
     }

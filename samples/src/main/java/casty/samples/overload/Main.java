@@ -12,15 +12,13 @@ import java.util.concurrent.CountDownLatch;
 
 /** Demonstrates bounded mailboxes, which reject or drop messages when an actor is overloaded. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) throws InterruptedException {
+    void main() throws InterruptedException {
         refusing();
         dropping();
     }
 
     private static void refusing() throws InterruptedException {
-        System.out.println("-- refusing");
+        IO.println("-- refusing");
         try (var system = ActorSystem.create()) {
             var begun = new CountDownLatch(1);
             var tape = new CountDownLatch(1);
@@ -37,17 +35,17 @@ final class Main {
             try {
                 packer.send(new Packer.Pack("parcel 4"));
             } catch (MailboxFullException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
 
             tape.countDown();
-            System.out.println(first.join() + ", " + second.join() + ", " + third.join());
+            IO.println(first.join() + ", " + second.join() + ", " + third.join());
             // endregion refusing
         }
     }
 
     private static void dropping() throws InterruptedException {
-        System.out.println("-- dropping the oldest");
+        IO.println("-- dropping the oldest");
         try (var system = ActorSystem.create()) {
             var begun = new CountDownLatch(1);
             var tape = new CountDownLatch(1);
@@ -64,9 +62,9 @@ final class Main {
             CompletableFuture<String> last = packer.askAsync(new Packer.Pack("parcel 4"));
 
             SystemEvent.DeadLetter letter = dropped.join();
-            System.out.println(letter.path() + ": " + letter.message() + ": " + letter.reason());
+            IO.println(letter.path() + ": " + letter.message() + ": " + letter.reason());
             tape.countDown();
-            System.out.println(last.join());
+            IO.println(last.join());
             // endregion dropping
         }
     }

@@ -4,14 +4,12 @@ import dev.casty.ActorSystem;
 
 /** Runs the README's first example. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         // region main
         try (var system = ActorSystem.create()) {
             CartRef cart = system.actor("cart", CartRef.spec());
             cart.add(2999);
-            System.out.println("total: " + cart.total());
+            IO.println("total: " + cart.total());
         }
         // endregion main
     }

@@ -28,7 +28,7 @@ final class Main {
         }
     }
 
-    public static void main(String[] args) throws IOException, InterruptedException {
+    static void main() throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("replicated-cart");
         new Main(folder).run();
         PathUtils.deleteDirectory(folder); // skipped after a failure, so that the nodes' logs can be inspected
@@ -37,21 +37,20 @@ final class Main {
     private void run() throws IOException, InterruptedException {
         startAll();
         var cart = cartOn(2);
-        System.out.println(
-                "a cart lives on node 3, and has " + order(0, cart, 1, 100).orders() + " orders");
+        IO.println("a cart lives on node 3, and has " + order(0, cart, 1, 100).orders() + " orders");
         nodes.get(2).kill();
-        System.out.println("node 3 is killed");
+        IO.println("node 3 is killed");
         var total = order(0, cart, 101, 200);
-        System.out.println("the cart is on another node: " + !total.nodeId().equals(addresses.get(2)));
-        System.out.println("it has " + total.orders() + " orders, of " + total.cents() + " cents");
+        IO.println("the cart is on another node: " + !total.nodeId().equals(addresses.get(2)));
+        IO.println("it has " + total.orders() + " orders, of " + total.cents() + " cents");
 
         for (var each : nodes) {
             each.kill();
         }
-        System.out.println("all nodes are killed, and started again");
+        IO.println("all nodes are killed, and started again");
         startAll();
         total = order(1, cart, 201, 201);
-        System.out.println("the cart has " + total.orders() + " orders, of " + total.cents() + " cents");
+        IO.println("the cart has " + total.orders() + " orders, of " + total.cents() + " cents");
         if (System.getenv("DASHBOARD") != null) {
             System.err.println("The nodes go on until you press Enter.");
             System.in.read();

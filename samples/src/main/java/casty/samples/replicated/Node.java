@@ -15,10 +15,8 @@ import java.util.List;
 
 /** A cluster node that reads orders from standard input and sends each to its cart. */
 final class Node {
-    private Node() {}
-
     /** The arguments are the journal directory, this node's port and the addresses of all three nodes. */
-    public static void main(String[] arguments) throws IOException {
+    void main(String[] arguments) throws IOException {
         var folder = Path.of(arguments[0]);
         int port = Integer.parseInt(arguments[1]);
         var nodes = List.of(arguments).subList(2, arguments.length).toArray(String[]::new);
@@ -35,12 +33,12 @@ final class Node {
                 System.err.println(system.nodeId() + " is shown at "
                         + Dashboard.start(system).address());
             }
-            System.out.println("READY " + system.address());
+            IO.println("READY " + system.address());
             var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (var line = orders.readLine(); line != null; line = orders.readLine()) {
                 var words = line.split(" ", 3);
                 var total = take(system, words[0], new Cart.Order(words[1], Integer.parseInt(words[2])));
-                System.out.println("TOTAL " + total.nodeId() + " " + total.orders() + " " + total.cents());
+                IO.println("TOTAL " + total.nodeId() + " " + total.orders() + " " + total.cents());
             }
         }
     }

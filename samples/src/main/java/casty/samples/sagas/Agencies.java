@@ -9,11 +9,11 @@ final class Agencies {
         if (id.step().equals("car") && city.equals("Venice")) {
             throw new StepRefusedException("there are no roads");
         }
-        System.out.println("booked " + id);
+        IO.println("booked " + id);
         return id.step() + " in " + city;
     }
 
     void cancel(StepId id) {
-        System.out.println("canceled " + id);
+        IO.println("canceled " + id);
     }
 }

@@ -8,9 +8,7 @@ import java.util.List;
 
 /** Books one trip, fails to book another, and approves a transfer. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         try (var system = ActorSystem.builder()
                 .journal(new MemoryJournal())
                 .provide(Agencies.class, new Agencies())
@@ -20,19 +18,19 @@ final class Main {
             trip.ask(new Trip.Plan("Rome")); // returns once the start is committed
             List<String> itinerary = trip.ask(new GetResult());
             // endregion run
-            System.out.println(itinerary);
+            IO.println(itinerary);
 
             TripRef.of(system, "2").ask(new Trip.Plan("Venice"));
             try {
                 TripRef.of(system, "2").ask(new GetResult());
             } catch (ActorFailedException e) {
-                System.out.println(e.getCause());
+                IO.println(e.getCause());
             }
 
             TransferRef transfer = TransferRef.of(system, "1");
             transfer.ask(new Transfer.Order("ada", "bob", 800));
             transfer.ask(new Transfer.Approve("grace"));
-            System.out.println("the transfer has completed "
+            IO.println("the transfer has completed "
                     + transfer.ask(new GetResult()).completed());
         }
     }

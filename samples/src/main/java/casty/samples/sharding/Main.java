@@ -9,12 +9,10 @@ import java.util.stream.IntStream;
 
 /** Demonstrates consistent hashing: how few keys a new shard moves, and a router in front of three shards. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
-        System.out.println("-- a ring");
+    void main() {
+        IO.println("-- a ring");
         growRing();
-        System.out.println("-- a router");
+        IO.println("-- a router");
         route();
     }
 
@@ -22,8 +20,8 @@ final class Main {
         // region ring
         var ring = new HashRing();
         List.of("shard-1", "shard-2", "shard-3").forEach(ring::addNode);
-        System.out.println("ada belongs to " + ring.nodeOf("ada").orElseThrow());
-        System.out.println("her first two choices: " + ring.preferenceList("ada", 2));
+        IO.println("ada belongs to " + ring.nodeOf("ada").orElseThrow());
+        IO.println("her first two choices: " + ring.preferenceList("ada", 2));
 
         var grown = new HashRing(ring);
         grown.addNode("shard-4");
@@ -31,7 +29,7 @@ final class Main {
                 .mapToObj(number -> "customer-" + number)
                 .filter(key -> !grown.nodeOf(key).equals(ring.nodeOf(key)))
                 .count();
-        System.out.println("a fourth shard moves " + moved + " of 10000 keys");
+        IO.println("a fourth shard moves " + moved + " of 10000 keys");
         // endregion ring
     }
 
@@ -48,8 +46,8 @@ final class Main {
             router.send(new CartShard.AddItem("ada", 2999));
             router.send(new CartShard.AddItem("bob", 4999));
             router.send(new CartShard.AddItem("ada", 500));
-            System.out.println("ada: " + router.ask(new CartShard.GetTotal("ada")));
-            System.out.println("bob: " + router.ask(new CartShard.GetTotal("bob")));
+            IO.println("ada: " + router.ask(new CartShard.GetTotal("ada")));
+            IO.println("bob: " + router.ask(new CartShard.GetTotal("bob")));
         }
         // endregion route
     }

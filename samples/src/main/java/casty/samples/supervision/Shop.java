@@ -23,7 +23,7 @@ final class Shop {
 
     @PostRestart
     void reopen(Throwable cause, ShopContext ctx) {
-        System.out.println("  the shop reopens: " + cause.getMessage());
+        IO.println("  the shop reopens: " + cause.getMessage());
         open(ctx);
     }
 

@@ -21,7 +21,7 @@ final class Till {
 
     @OnStart
     void open() {
-        System.out.println("  the till opens");
+        IO.println("  the till opens");
     }
 
     @On
@@ -39,13 +39,12 @@ final class Till {
 
     @PreRestart
     void beforeRestart(Throwable cause, Object message) {
-        System.out.println(
-                "  old instance: " + cause.getMessage() + " on " + message + ", " + sales + " sales forgotten");
+        IO.println("  old instance: " + cause.getMessage() + " on " + message + ", " + sales + " sales forgotten");
     }
 
     @PostRestart
     void afterRestart(Throwable cause) {
-        System.out.println("  new instance: " + sales + " sales");
+        IO.println("  new instance: " + sales + " sales");
     }
 }
 // endregion till

@@ -6,45 +6,43 @@ import java.time.Duration;
 
 /** Demonstrates reminders, one-shot timers, periodic timers and receive timeouts. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) throws InterruptedException {
-        System.out.println("-- after a restart");
+    void main() throws InterruptedException {
+        IO.println("-- after a restart");
         // region restart
         var journal = new MemoryJournal(); // use a FileJournal to keep the state after the process exits
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = system.actor("cart", CartRef.spec(Duration.ofMillis(500)));
             cart.ask(new Cart.AddItem("teapot"));
-            System.out.println("the cart has " + cart.ask(new Cart.GetItems()));
+            IO.println("the cart has " + cart.ask(new Cart.GetItems()));
         }
         Thread.sleep(1_000);
         try (var system = ActorSystem.builder().journal(journal).build()) {
             CartRef cart = system.actor("cart", CartRef.spec(Duration.ofMillis(500)));
-            System.out.println("the cart has " + cart.ask(new Cart.GetItems()));
+            IO.println("the cart has " + cart.ask(new Cart.GetItems()));
         }
         // endregion restart
 
         try (var system = ActorSystem.create()) {
-            System.out.println("-- a one-shot timer");
+            IO.println("-- a one-shot timer");
             // region later
             WindowLightRef light = system.actor("light", WindowLightRef.spec(Duration.ofMillis(500)));
             light.send(new WindowLight.ComeBy());
             light.send(new WindowLight.ComeBy());
-            System.out.println(light.ask(new WindowLight.AwaitDark()));
+            IO.println(light.ask(new WindowLight.AwaitDark()));
             // endregion later
 
-            System.out.println("-- a periodic timer");
+            IO.println("-- a periodic timer");
             // region again
             StocktakingRef stocktaking = system.actor("stocktaking", StocktakingRef.spec());
-            System.out.println(stocktaking.ask(new Stocktaking.AwaitThird()));
+            IO.println(stocktaking.ask(new Stocktaking.AwaitThird()));
             // endregion again
 
-            System.out.println("-- a receive timeout");
+            IO.println("-- a receive timeout");
             // region silence
             DoorbellRef doorbell = system.actor("doorbell", DoorbellRef.spec());
             doorbell.send(new Doorbell.Ring());
             doorbell.send(new Doorbell.Ring());
-            System.out.println(doorbell.ask(new Doorbell.AwaitSilence()));
+            IO.println(doorbell.ask(new Doorbell.AwaitSilence()));
             // endregion silence
         }
     }

@@ -15,9 +15,7 @@ final class Main {
     private static final ClusterScope ANYWHERE = ClusterScope.cluster();
     private static final ClusterScope HERE = ANYWHERE.onThisNode();
 
-    private Main() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
+    void main() throws IOException, InterruptedException {
         var trace = new Trace();
         try (var cluster = DevelopmentCluster.start(3)) {
             var first = cluster.node(0);

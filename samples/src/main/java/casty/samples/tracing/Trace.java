@@ -71,7 +71,7 @@ final class Trace implements SpanProcessor {
     private void print(SpanData span, String before) {
         var node = span.getResource().getAttribute(NODE);
         boolean isLinked = !span.getLinks().isEmpty();
-        System.out.println(node + "  " + before + (isLinked ? "later, " : "") + span.getName());
+        IO.println(node + "  " + before + (isLinked ? "later, " : "") + span.getName());
         for (var each : spans) {
             var next = each.toSpanData();
             if (isAfter(next, span.getSpanContext())) {

@@ -9,6 +9,6 @@ final class Alarm {
 
     @On
     void ring(Ring order) {
-        System.out.println("alarm: " + order.why());
+        IO.println("alarm: " + order.why());
     }
 }

@@ -9,6 +9,6 @@ final class Logger {
 
     @On
     void log(LogLine line) {
-        System.out.println("log: " + line.text());
+        IO.println("log: " + line.text());
     }
 }

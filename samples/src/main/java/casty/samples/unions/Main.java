@@ -5,9 +5,7 @@ import dev.casty.UnionRef;
 
 /** Demonstrates unions, which combine several actors behind one ref. */
 final class Main {
-    private Main() {}
-
-    public static void main(String[] args) {
+    void main() {
         try (var system = ActorSystem.create()) {
             // region typed
             LoggerRef logger = system.actor("logger", LoggerRef.spec());
@@ -18,7 +16,7 @@ final class Main {
             door.ask(new Door.Enter("ada"));
             door.ask(new Door.Enter("bob"));
             int visitors = observer.ask(new Metrics.GetCount("visitor"));
-            System.out.println("visitors: " + visitors);
+            IO.println("visitors: " + visitors);
             // endregion typed
 
             // region nested
@@ -26,7 +24,7 @@ final class Main {
             WatchmanRef watchman = WatchmanRef.of(observer, alarm);
             watchman.ask(new Alarm.Ring("eve comes in"));
             watchman.ask(new Logger.LogLine("eve runs"));
-            System.out.println("members: " + watchman.members());
+            IO.println("members: " + watchman.members());
             // endregion nested
 
             // region untyped
@@ -35,7 +33,7 @@ final class Main {
             try {
                 any.send("good night");
             } catch (IllegalArgumentException e) {
-                System.out.println(e.getMessage());
+                IO.println(e.getMessage());
             }
             // endregion untyped
         }

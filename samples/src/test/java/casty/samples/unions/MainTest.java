@@ -6,6 +6,6 @@ import org.junit.jupiter.api.Test;
 class MainTest {
     @Test
     void mainPrintsWhatTheGuideShows() throws Exception {
-        Printed.expect(MainTest.class, Main::main);
+        Printed.expect(MainTest.class, _ -> new Main().main());
     }
 }

@@ -17,9 +17,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 public final class Main {
     private static final List<String> PAYMENTS = List.of("500", "-120", "70");
 
-    private Main() {}
-
-    public static void main(String[] arguments) throws Exception {
+    void main() throws Exception {
         var directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "kafka");
         var isRunning = new AtomicBoolean(true);
         try (var broker = startBroker(directory);
@@ -65,7 +63,7 @@ public final class Main {
                 if (records.isEmpty()) {
                     throw new IllegalStateException("no balance was published for a minute");
                 }
-                records.forEach(record -> System.out.println(record.key() + " has " + record.value() + " cents"));
+                records.forEach(record -> IO.println(record.key() + " has " + record.value() + " cents"));
                 printed += records.count();
             }
         }

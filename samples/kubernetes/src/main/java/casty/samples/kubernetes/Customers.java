@@ -16,9 +16,7 @@ final class Customers {
     private static final int CUSTOMERS = 10;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private Customers() {}
-
-    public static void main(String[] args) throws InterruptedException {
+    void main(String[] args) throws InterruptedException {
         // Restarted pods get new IP addresses, and by default Java caches DNS results for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");

@@ -22,9 +22,7 @@ final class Shop {
     /** The time that in-flight requests have to complete when the pod shuts down. */
     static final int LAST_REQUESTS_SECONDS = 5;
 
-    private Shop() {}
-
-    public static void main(String[] args) throws IOException {
+    void main() throws IOException {
         // region node
         var config = ClusterConfig.lan().bindHost("0.0.0.0").askTimeout(Duration.ofSeconds(3));
         var database = System.getenv("DATABASE");

@@ -20,9 +20,7 @@ final class Main {
             System.getenv().getOrDefault("SEEDS", "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403");
     private static final String HTTP_PORT = System.getenv().getOrDefault("HTTP_PORT", "8080");
 
-    private Main() {}
-
-    public static void main(String[] args) throws IOException, InterruptedException {
+    void main(String[] args) throws IOException, InterruptedException {
         if (args.length != 2) {
             throw new IllegalArgumentException("the arguments must be a kind and a port, as in: main 7401");
         }
@@ -33,7 +31,7 @@ final class Main {
         if (kind.equals("client")) {
             serve(system);
         }
-        System.out.println("The " + kind + " node " + system.address() + " has started");
+        IO.println("The " + kind + " node " + system.address() + " has started");
         Thread.currentThread().join();
     }
 
