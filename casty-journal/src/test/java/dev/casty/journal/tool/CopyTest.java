@@ -153,6 +153,7 @@ class CopyTest {
     @Test
     void aDatabaseInUseCanBeCopiedButADirectoryInUseCannot() {
         fill();
+        Warehouse.isClosed = true;
         var old = folder("old").toString();
         try (var system = ActorSystem.builder()
                 .askTimeout(Duration.ofMinutes(1))
@@ -162,7 +163,6 @@ class CopyTest {
             assertThat(run("copy", old, url).err()).contains("nothing was copied: ", "is locked by another process");
         }
         done("copy", old, url);
-        Warehouse.isClosed = true;
         try (var system = ActorSystem.builder()
                 .askTimeout(Duration.ofMinutes(1))
                 .journal(TestServer.journal(url))
