@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The {@code casty.schema} of any release still accepts its program, at the latest after one update. */
 @Execution(ExecutionMode.CONCURRENT)
 class StoredSchemaTest {
-    private static final Pattern ERROR = Pattern.compile("error: \\[(CASTY-\\d+)]");
     private static final String UPDATE = "-Acasty.schema.update=true";
     private static final String OTHER_DEFAULTS = "CASTY-0234";
 
@@ -43,19 +42,22 @@ class StoredSchemaTest {
         "4589e09d, defaults-1-casty.schema, 5",
         "4589e09d, defaults-2-casty.schema, 5"
     })
-    void aSchemaWithOtherDefaultsFailsForEachStoredClassUntilItIsUpdated(String commit, String file, int classes)
+    void aSchemaWithOtherDefaultsFailsUntilAnUpdateNamesEachStoredClass(String commit, String file, int classes)
             throws IOException {
         var release = Release.of(commit);
         var sources = release.sources("src");
         var schema = copy(release, file);
 
         var first = compile(sources, schema);
-        assertThat(errors(first))
-                .as(first.output())
+        assertThat(codes("error", first)).as(first.output()).containsOnly(OTHER_DEFAULTS);
+
+        // Only this run names the sagas too, because an error ends the processing before their round.
+        var update = compile(sources, schema, UPDATE).requireSuccess();
+        assertThat(codes("warning", update))
+                .as(update.output())
                 .filteredOn(OTHER_DEFAULTS::equals)
                 .hasSize(classes);
 
-        compile(sources, schema, UPDATE).requireSuccess();
         assertThat(compile(sources, schema).requireSuccess().output()).doesNotContain(OTHER_DEFAULTS);
     }
 
@@ -84,8 +86,9 @@ class StoredSchemaTest {
         return Programs.compile(sources, all.toArray(String[]::new));
     }
 
-    private static List<String> errors(Compiled compiled) {
-        return ERROR.matcher(compiled.output())
+    private static List<String> codes(String kind, Compiled compiled) {
+        return Pattern.compile(kind + ": \\[(CASTY-\\d+)]")
+                .matcher(compiled.output())
                 .results()
                 .map(each -> each.group(1))
                 .toList();
