@@ -33,6 +33,12 @@ final class ApiCheck {
     private static final List<String> WITHOUT_API =
             List.of("casty-archetype-", "casty-spring-archetype-", "casty-lint-", "casty-processor-");
 
+    /** Ends the name of an executable jar, which repeats the other jars and their libraries. */
+    private static final String SHADED = "-all.jar";
+
+    /** The starter has no module descriptor that could hide its subpackages, which are internal. */
+    private static final String INSIDE_STARTER = "dev.casty.spring.";
+
     /** Only generated code uses this package, and users recompile with each release. */
     private static final String SPI = "dev.casty.spi";
 
@@ -88,6 +94,7 @@ final class ApiCheck {
         return files.filter(file -> {
                     var name = file.getFileName().toString();
                     return name.matches("casty-.*\\.jar")
+                            && !name.endsWith(SHADED)
                             && WITHOUT_API.stream().noneMatch(name::startsWith);
                 })
                 .toList();
@@ -105,7 +112,7 @@ final class ApiCheck {
                     .map(ModuleDescriptor.Exports::source)
                     .forEach(packages::add);
         }
-        packages.remove(SPI);
+        packages.removeIf(each -> each.equals(SPI) || each.startsWith(INSIDE_STARTER));
         return packages;
     }
 
