@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the API check builds the earlier releases from the history
+          fetch-depth: 0 # the API check builds the last release from the history
           persist-credentials: false
       - uses: ./.github/actions/tools
       - run: .ci/run

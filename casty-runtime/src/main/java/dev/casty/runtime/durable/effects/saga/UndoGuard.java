@@ -83,7 +83,7 @@ final class UndoGuard {
     }
 
     /** Whether the step can only have changed the outside world, so that its whole undo is about that. */
-    private boolean isExternal(GeneratedRef to) {
+    private boolean isExternal() {
         return !step.reachesActors() && requests.isEmpty();
     }
 
@@ -91,7 +91,7 @@ final class UndoGuard {
     void deliver(GeneratedRef to, Object message, Runnable send) {
         if (effect.lacksTransaction()) {
             session.deadLetters.keepUnsent(to, message);
-        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED) && !isExternal(to)) {
+        } else if ((isInDoubt() || effect == Effect.TRANSACTION_COMMITTED) && !isExternal()) {
             messageCounts.merge(to.path(), 1, Integer::sum);
             undecided.add(new Message(to, message, send));
         } else {
@@ -125,7 +125,7 @@ final class UndoGuard {
     /** Notes a call or a delivery to an actor that is not durable. Returns whether a change of a durable one would be a guess. */
     boolean isGuess(GeneratedRef to) {
         usesGateway = true;
-        return (isInDoubt() && !isExternal(to))
+        return (isInDoubt() && !isExternal())
                 || requests.has(to.path(), Kind.EXTERNAL_CALL_IN_DOUBT)
                 || requests.has(Kind.UNMATCHED_CALL);
     }
