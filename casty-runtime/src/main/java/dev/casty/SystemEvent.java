@@ -94,15 +94,10 @@ public sealed interface SystemEvent {
      * A delivery, reply or reminder has been failing or unanswered for a minute. The event is repeated at growing
      * intervals while it remains stuck.
      *
+     * @param path the path of the actor whose state contains the effect
      * @param effect the effect, with its age and the cause of its last failure
      */
-    record EffectStuck(StuckEffect effect) implements SystemEvent {
-        /** Returns the path of the actor whose state contains the effect. */
-        @Override
-        public String path() {
-            return effect.sender();
-        }
-    }
+    record EffectStuck(String path, StuckEffect effect) implements SystemEvent {}
 
     /**
      * A replicated actor with consistency {@code ONE} lost changes. Its state changed on both sides of a network

@@ -43,7 +43,8 @@ public record ChangedBehaviorRule(Evolution evolution) {
                 .because(
                         "ctx.refuse, ReplyTo.fail, a failed stage and StepRefusedException roll back the changed"
                                 + " fields",
-                        "a rollback also discards the handler's timers, children and callbacks",
+                        "a rollback also discards the handler's deliveries, events, reminders, timers, children and"
+                                + " callbacks",
                         "an overloaded actor rejects asks, which a caller that ignores their futures doesn't notice",
                         "a transaction's own SQL may miss a queued commit of its participants")
                 .help(

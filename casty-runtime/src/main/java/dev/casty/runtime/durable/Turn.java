@@ -434,10 +434,10 @@ public final class Turn {
         }
         boolean hadSwitched = collected().resetStack();
         var behaviors = host.behaviors();
-        var changedFields = new LinkedHashSet<String>();
-        boolean hadChanged = persistence.restoreFields(host::restoreBehaviors, changedFields::add) || hadSwitched;
-        if (hadChanged && collected().logsRollback) {
-            logRollback(changedFields.isEmpty() ? Set.of("its behavior") : changedFields);
+        var discarded = collected().logsRollback ? namesOfEffects() : new LinkedHashSet<String>();
+        boolean hadChanged = persistence.restoreFields(host::restoreBehaviors, discarded::add) || hadSwitched;
+        if (collected().logsRollback && (hadChanged || !discarded.isEmpty())) {
+            logRollback(discarded.isEmpty() ? Set.of("its behavior") : discarded);
         }
         var facts = facts();
         addIf(facts, Fact.CHANGED, hadChanged);
@@ -457,6 +457,19 @@ public final class Turn {
         if (rollback.instance() == Rollback.Instance.REPLACE && staleCause == null) {
             staleCause = reason;
         }
+    }
+
+    /** Names what the handler has asked to commit, apart from its fields. */
+    private Set<String> namesOfEffects() {
+        var names = new LinkedHashSet<String>();
+        var parts = persistence.state().partsIfAny();
+        if (parts != null) {
+            parts.nameEffects(names::add);
+        }
+        if (collected().deletes) {
+            names.add("its deletion");
+        }
+        return names;
     }
 
     private void logRollback(Set<String> changed) {

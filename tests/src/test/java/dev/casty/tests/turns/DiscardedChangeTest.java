@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refusal that doesn't look like a rollback is logged if it discards a change. */
@@ -45,11 +47,32 @@ class DiscardedChangeTest {
 
     record ByThrow() {}
 
+    enum Effect {
+        DELIVERY("a delivery or call"),
+        REMINDER("a reminder"),
+        EVENT("an event"),
+        DELETION("its deletion");
+
+        final String description;
+
+        Effect(String description) {
+            this.description = description;
+        }
+    }
+
+    record AfterEffect(Effect effect) {}
+
+    record Attempted() {}
+
+    /** Has the actor refuse a delivery and a reminder, without any change. */
+    record RefuseLater() {}
+
     record GetFailures() {}
 
-    record Begin(boolean throwsRefusal) {}
+    record Begin(boolean throwsRefusal, String article) {}
 
     @Actor(refusals = Denied.class)
+    @Emits(Attempted.class)
     @Durable
     @Keyed("discarding_login")
     @Prefix("DiscardingLogin")
@@ -92,6 +115,23 @@ class DiscardedChangeTest {
         }
 
         @On
+        void afterEffect(AfterEffect attempt, DiscardingLoginContext ctx) {
+            switch (attempt.effect()) {
+                case DELIVERY -> ctx.deliverTo(DiscardingLoginRef.of(ctx, 0)).send(new GetFailures());
+                case REMINDER -> ctx.remind("unlock", Duration.ofMinutes(1), new GetFailures());
+                case EVENT -> ctx.emit(new Attempted());
+                case DELETION -> ctx.deleteState();
+            }
+            ctx.refuse(new Denied());
+        }
+
+        @On
+        void refuseLater(RefuseLater request, DiscardingLoginContext ctx) {
+            ctx.deliverTo(ctx.self()).send(new ByContext(false));
+            ctx.remind("attempt", Duration.ofMillis(1), new ByContext(false));
+        }
+
+        @On
         int failures(GetFailures query) {
             return failedLogins;
         }
@@ -102,6 +142,7 @@ class DiscardedChangeTest {
     @Prefix("DiscardingOrder")
     abstract static class Order {
         boolean throwsRefusal;
+        String article = "";
         String missing = "";
 
         Order(int number) {}
@@ -109,11 +150,12 @@ class DiscardedChangeTest {
         @Start
         void place(Begin begin) {
             throwsRefusal = begin.throwsRefusal();
+            article = begin.article();
         }
 
         @Step
         void check(DiscardingOrderContext ctx) {
-            missing = SECRET;
+            missing = article;
             if (throwsRefusal) {
                 throw new StepRefusedException("out of stock");
             }
@@ -147,6 +189,29 @@ class DiscardedChangeTest {
                                 .doesNotContain(SECRET, "owner"));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aDiscardedEffectIsLoggedAlthoughNoFieldHasChanged(Effect effect) {
+        assertThat(warningsOf(sim -> DiscardingLoginRef.of(sim.system(), 1).send(new AfterEffect(effect))))
+                .singleElement()
+                .asString()
+                .contains("That affects " + effect.description + ".");
+    }
+
+    @Test
+    void theRuntimesOwnBookkeepingIsNotLoggedAsAChange() {
+        try (var log = new CapturedLog()) {
+            Simulation.run(1, new MemoryJournal(), sim -> {
+                DiscardingLoginRef.of(sim.system(), 1).send(new RefuseLater());
+                DiscardingOrderRef.of(sim.system(), 1).ask(new Begin(true, ""));
+                sim.advance(Duration.ofSeconds(1));
+            });
+            assertThat(log.lines())
+                    .anyMatch(line -> line.contains("ByContext"))
+                    .noneMatch(line -> line.contains("has rolled back a change"));
+        }
+    }
+
     @Test
     void aRefusalWithoutAChangeAndAThrownRefusalAreNotLogged() {
         assertThat(warningsOf(sim -> {
@@ -161,12 +226,12 @@ class DiscardedChangeTest {
     @ValueSource(booleans = {false, true})
     void aRefusedStepIsLoggedOnce(boolean throwsRefusal) {
         var warnings = warningsOf(sim -> Stream.of(1, 2)
-                .forEach(number -> DiscardingOrderRef.of(sim.system(), number).ask(new Begin(throwsRefusal))));
+                .forEach(number -> DiscardingOrderRef.of(sim.system(), number).ask(new Begin(throwsRefusal, SECRET))));
 
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .contains("a change of the field missing, because", "RunCheck")
+                .contains("That affects the field missing.", "RunCheck")
                 .doesNotContain(SECRET);
     }
 

@@ -146,7 +146,7 @@ public final class EventBus implements Events {
     /** Publishes a stuck effect of an actor of this class. The caller logs it. */
     public void publishStuck(StuckEffect effect, Class<?> sender) {
         listeners.effectStuck(effect);
-        notify(new SystemEvent.EffectStuck(effect), sender);
+        notify(new SystemEvent.EffectStuck(effect.sender(), effect), sender);
     }
 
     /** Warns, once for each class, of an idle keyed actor that can't be passivated because it has children. */

@@ -23,13 +23,14 @@ public final class RollbackLog {
      * Reports a handler's rollback.
      *
      * @param owner the class of the actor, or of its current behavior
-     * @param changed names what was restored, such as "the field failedLogins", and contains no values
+     * @param changed names what was discarded, such as "the field failedLogins" or "a reminder", and contains no values
      */
     public void discarded(String path, Class<?> owner, Object message, Collection<String> changed) {
         if (logged.add(new Handler(owner, message.getClass()))) {
-            log.warn(SystemEventLog.oneLine(path) + " has rolled back a change of " + String.join(" and ", changed)
-                    + ", because its handler of " + Descriptions.name(message)
-                    + " has refused or returned a failed stage. To keep the change, return a result instead; a saga can"
+            log.warn(SystemEventLog.oneLine(path) + " has rolled back a change, because its handler of "
+                    + Descriptions.name(message) + " has refused or returned a failed stage. That affects "
+                    + String.join(" and ", changed)
+                    + ". To keep the change, return a result instead; a saga can"
                     + " then refuse in its next step. To avoid this warning, refuse before the change, or throw a"
                     + " declared refusal. This is logged once for each handler");
         }

@@ -268,6 +268,11 @@ public final class EventLog implements StatePart {
         out.packLong(expiryMillis);
     }
 
+    /** Whether the running handler has emitted an event. */
+    boolean hasEdits() {
+        return !added.isEmpty() || !addedRecords.isEmpty();
+    }
+
     @Override
     public void accept() {
         if (replacement != null) {

@@ -431,6 +431,11 @@ public final class Outbox implements StatePart {
         return edits.isEmpty() && !isUrgent;
     }
 
+    /** Whether the running handler has added or withdrawn a delivery. */
+    boolean hasEdits() {
+        return !edits.isEmpty();
+    }
+
     @Override
     public void accept() {
         progressed.forEach(each -> each.hasUnwrittenProgress = false);

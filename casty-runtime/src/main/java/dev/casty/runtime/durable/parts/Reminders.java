@@ -194,6 +194,11 @@ public final class Reminders implements StatePart {
         });
     }
 
+    /** Whether the running handler has set or canceled a reminder. */
+    boolean hasEdits() {
+        return before.entrySet().stream().anyMatch(each -> each.getValue() != byName.get(each.getKey()));
+    }
+
     @Override
     public void accept() {
         before = Collections.emptyMap();

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.storage.request.RequestRow;
 import io.netty.buffer.Unpooled;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -467,6 +468,19 @@ public final class StateParts {
         }
         if (rows != null) {
             rows.accept();
+        }
+    }
+
+    /** Names the kinds of effect that the running handler has caused, and that {@link #rollBack} would discard. */
+    public void nameEffects(Consumer<String> names) {
+        if (hasOutbox() && outbox().hasEdits()) {
+            names.accept("a delivery or call");
+        }
+        if (hasReminders() && reminders().hasEdits()) {
+            names.accept("a reminder");
+        }
+        if (all[EVENTS] != null && events().hasEdits()) {
+            names.accept("an event");
         }
     }
 
