@@ -45,6 +45,7 @@ class LateRefusalTest {
         changes sales | for (int i = 0; i < n; i++) { if (i > 5) NO sales.add(i); }
         changes cents | List.of(1, 2).forEach(each -> cents += checked(each));
         changes cents | switch (n) { case 0: cents++; break; default: return; } NO
+        changes sales | var _ = sales.add(n); if (sales.size() > 2) NO
         sends a message | pay.clerk().send("paid"); if (n < 0) NO
         - | if (n < 0) NO cents += n;
         - | cents = checked(n);

@@ -161,6 +161,7 @@ class SagaContractTest {
         true  | client.pay();              | @Provided Client client | client.pay();
         true  | long id = client.rate();   | @Provided Client client | client.pay();
         true  | Bank.use(ledger);          | @Provided Ledger ledger | Bank.use(ledger);
+        true  | var _ = client.rate();     | @Provided Client client | var _ = client.rate();
         false | long rate = client.rate(); | @Provided Client client | long rate = client.rate();
         false | client.pay();              | SaleContext ctx         | ctx.call(TillRef.of(ctx, 1), new Till.Pay(-1));
         """)

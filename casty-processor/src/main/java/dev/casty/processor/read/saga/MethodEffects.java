@@ -213,9 +213,7 @@ final class MethodEffects {
 
     private boolean isCallStatement(int receiver) {
         int start = SagaSource.isOwnMember(body, receiver) ? receiver - 2 : receiver;
-        return (start == 0 || body.is(start - 1, ";", "{", "}", ")", "else"))
-                && body.is(receiver + 3, "(")
-                && body.is(body.after(receiver + 3), ";");
+        return body.discardsValueAt(start) && body.is(receiver + 3, "(") && body.is(body.after(receiver + 3), ";");
     }
 
     Stream<VariableElement> injectedFields() {

@@ -134,7 +134,7 @@ public record FieldUses(String name, Shape shape) {
         // In items.get(key).add(x), add may be BigDecimal's. It counts only if the result is discarded.
         return shape != Shape.OBJECT
                 && MUTATOR.matcher(lastCall).matches()
-                && code.is(before, ";", "{", "}", ")", "else")
+                && code.discardsValueAt(before + 1)
                 && code.is(end, ";");
     }
 

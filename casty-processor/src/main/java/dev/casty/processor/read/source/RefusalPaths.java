@@ -192,9 +192,9 @@ public final class RefusalPaths {
             return before;
         }
 
-        /** A mutator counts only as a statement of its own, because a result may report that nothing has changed. */
+        /** A mutator counts only if its result is discarded, because that may report that nothing has changed. */
         private Paths mutation(Tokens statement, Paths before) {
-            return changes(statement, true, before);
+            return changes(statement.is(1, "_") ? statement.from(statement.find("=") + 1) : statement, true, before);
         }
 
         private Paths changes(Tokens code, boolean isMutation, Paths before) {

@@ -110,6 +110,11 @@ public record Tokens(List<String> list) {
                 size(), is(start, "{") ? after(start) : start + from(start).find(";") + 1);
     }
 
+    /** Returns whether an index is at the start of a statement, or of the initializer of an unnamed variable. */
+    public boolean discardsValueAt(int start) {
+        return start == 0 || is(start - 1, ";", "{", "}", ")", "else") || (is(start - 2, "_") && is(start - 1, "="));
+    }
+
     public Tokens slice(int from, int to) {
         return new Tokens(list.subList(from, Math.max(from, to)));
     }
