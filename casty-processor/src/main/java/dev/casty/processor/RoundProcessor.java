@@ -1,5 +1,7 @@
 package dev.casty.processor;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
@@ -17,7 +19,9 @@ import dev.casty.processor.read.source.InputLog.Extent;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceLocator;
 import dev.casty.processor.report.Bookmark;
+import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Reporter;
+import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.PlacementValidator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -110,7 +114,8 @@ final class RoundProcessor {
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
         // After an error javac runs no further round. Eclipse does, and keeps the files for the next build.
         boolean stopsAtError = build.tool() != BuildTool.ECLIPSE;
-        boolean holdsErrors = stopsAtError && !round.processingOver() && mayAwaitOperations(results);
+        boolean holdsErrors =
+                stopsAtError && !round.processingOver() && (mayAwaitOperations(results) || awaitsStoredSagas(results));
         if (holdsErrors) {
             reporter.holdErrors(this::bookmark);
         } else {
@@ -128,6 +133,19 @@ final class RoundProcessor {
     private boolean mayAwaitOperations(List<ClassResult> results) {
         return results.stream().anyMatch(each -> !each.complete())
                 && results.stream().anyMatch(this::hasNewOperations);
+    }
+
+    /**
+     * Returns whether the only errors are CASTY-0234, which the actor of a saga may get in the next round. They must all appear
+     * together, because one update of the schema confirms them all.
+     */
+    private static boolean awaitsStoredSagas(List<ClassResult> results) {
+        var codes = results.stream()
+                .flatMap(each -> each.violations().stream())
+                .map(Violation::code)
+                .collect(toSet());
+        return codes.equals(Set.of(Code.CHANGED_BEHAVIOR))
+                && results.stream().anyMatch(each -> each.complete() && Sagas.isSaga(each.type()));
     }
 
     /** ECJ keeps the positions of the old elements, and has none for new parameters. */

@@ -89,7 +89,8 @@ class DefaultsTest {
         recordWith(version);
 
         assertThat(module.check(classes("")))
-                .anySatisfy(each -> assertThat(each)
+                .satisfiesOnlyOnce(each -> assertThat(each).contains("[CASTY-0234] Trip"))
+                .satisfiesOnlyOnce(each -> assertThat(each)
                         .contains(
                                 "[CASTY-0234] Cart", "ctx.refuse", "timers", "rejects asks", "own SQL", UPGRADE_STEP));
         assertThat(module.remarks(classes(""), UPDATE, "--allow-warnings"))
