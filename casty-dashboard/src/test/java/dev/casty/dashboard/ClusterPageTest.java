@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one node's dashboard in a real browser while other nodes have problems. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Rotating
 @Slow
 class ClusterPageTest {
     private static final int NODES = 3;

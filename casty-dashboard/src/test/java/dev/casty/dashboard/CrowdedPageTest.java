@@ -3,6 +3,7 @@ package dev.casty.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the page of a system with a million actors in a real browser. */
+@Rotating
 @Slow
 class CrowdedPageTest {
     private static final int WORKERS = Math.min(1_000_000, Depth.scaled(1_000_000));

@@ -4,6 +4,7 @@ import static dev.casty.dashboard.Payments.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Diagnoses and repairs incidents in a real browser. */
+@Rotating
 @Slow
 class IncidentPageTest {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";

@@ -10,6 +10,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.CountingDataSource;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.sql.DriverManager;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Nodes without views or an event log, whose connections are bounded. */
+@Rotating
 @Slow
 class BoundedNodesTest {
     private static final int NODES = Depth.isBeforeRelease() ? 20 : 3;

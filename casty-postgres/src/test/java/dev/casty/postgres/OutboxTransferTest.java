@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Purpose;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Interrupts a transfer between its statements. The guarantees checker does so at random, in simulation. */
+@Rotating
 @Slow
 class OutboxTransferTest {
     private static final List<String> TABLES = List.of("actor", "entry", "writer", "fence", "outbox");

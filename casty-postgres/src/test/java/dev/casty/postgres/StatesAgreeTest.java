@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Jvm;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Tests that queryable states match the journal after a server or process is killed during a commit. */
+@Rotating
 @Slow
 class StatesAgreeTest {
     private static final int ROUNDS = Depth.of(1, 3, 50);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the in-process restart that Spring Boot's DevTools perform when classes change. */
+@Rotating
 @Slow
 class DevToolsTest {
     private static final String SHOP = """

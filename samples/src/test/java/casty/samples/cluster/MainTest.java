@@ -1,9 +1,11 @@
 package casty.samples.cluster;
 
 import casty.samples.printed.Printed;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
+@Rotating
 @Slow
 class MainTest {
     @Test

@@ -12,6 +12,7 @@ public final class Depth {
     private static final int QUICK_PART = 20;
     private static final int DEEP_PART = 4;
     private static final int RELEASE_FACTOR = 20;
+    private static final int TURNS = 4;
 
     private Depth() {}
 
@@ -49,6 +50,13 @@ public final class Depth {
     /** Returns whether this build runs {@link Slow} tests. Surefire passes {@code -Dtest} on as a system property. */
     public static boolean hasSlowTests() {
         return !CHOSEN.equals("quick") || System.getProperty("test") != null;
+    }
+
+    /** Returns whether this build runs a {@link Rotating} check. Names get different turns, so that each build runs some. */
+    public static boolean hasTurn(String name) {
+        return !CHOSEN.equals("deep")
+                || System.getProperty("test") != null
+                || (Seeds.first() + name.hashCode()) % TURNS == 0;
     }
 
     public static boolean isBeforeRelease() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Marks an expensive test of real processes or servers that a deep build runs with one seed offset in four, and CI
+ * Marks an expensive test of real processes, servers or browsers that a deep build runs with one seed offset in four, and CI
  * therefore for a quarter of the commits. Other depths and {@code -Dtest} are not affected. No seeded bug may depend on
  * such a test.
  */
@@ -18,17 +18,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Rotating.Condition.class)
 public @interface Rotating {
-    /** Gives the classes different turns, so that each build runs some of them. */
+    /** Skips a class unless it {@linkplain Depth#hasTurn has its turn}. */
     final class Condition implements ExecutionCondition {
-        private static final int TURNS = 4;
-
         /** Called by JUnit. */
         public Condition() {}
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            long turn = Seeds.first() + context.getRequiredTestClass().getName().hashCode();
-            return !Depth.chosen().equals("deep") || System.getProperty("test") != null || turn % TURNS == 0
+            return Depth.hasTurn(context.getRequiredTestClass().getName())
                     ? ConditionEvaluationResult.enabled("its turn")
                     : ConditionEvaluationResult.disabled("rotating: another seed offset runs it, and so does -Dtest");
         }

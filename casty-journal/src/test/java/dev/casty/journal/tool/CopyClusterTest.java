@@ -10,6 +10,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates a cluster from a directory per node to one database, and from there to a single process. */
+@Rotating
 @Slow
 class CopyClusterTest {
     private static final String[] TAKEN = {"of-all", "of-two", "of-one", "of-cluster"};

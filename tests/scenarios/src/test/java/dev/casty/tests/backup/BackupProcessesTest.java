@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Jvm;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.tool.Main;
 import dev.casty.runtime.storage.backup.StoredBackup;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Backs up three nodes in JVMs of their own while they transfer money, kills them, deletes their disks, and restores them
  * with the command-line tool at other ports.
  */
+@Rotating
 @Slow
 class BackupProcessesTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

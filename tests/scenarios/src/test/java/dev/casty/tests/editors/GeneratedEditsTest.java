@@ -3,6 +3,7 @@ package dev.casty.tests.editors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After each save that parses, an incremental build has the errors and the generated code of a clean one. */
+@Rotating
 @Slow
 class GeneratedEditsTest {
     private static final int SAVES = Integer.getInteger("casty.saves", Depth.isBeforeRelease() ? 50 : 20);

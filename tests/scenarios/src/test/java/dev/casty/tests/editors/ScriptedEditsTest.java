@@ -1,5 +1,6 @@
 package dev.casty.tests.editors;
 
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.tests.editors.edits.Save;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Repeats edits that {@link GeneratedEditsTest} rarely makes, with the same comparison against a clean build. */
+@Rotating
 @Slow
 class ScriptedEditsTest {
     private static final String MODULE = "application";

@@ -3,6 +3,7 @@ package dev.casty.tests.handover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.tests.fixtures.TestSchema;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>With {@code -Dcasty.released}, a third of the deployments go from or back to the previous release.
  * {@code -Dcasty.deployments=REGEX} runs only the deployments of this version whose description has a match.
  */
+@Rotating
 @Slow
 class DeploymentChainTest {
     private static final int DEPLOYMENTS = Depth.of(1, 2, 30);

@@ -3,6 +3,7 @@ package dev.casty.tests.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Jvm;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.tests.fixtures.Compiled;
 import dev.casty.tests.fixtures.TestSchema;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs an application as a development server does: in a class loader of its own, with Casty in the parent. */
+@Rotating
 @Slow
 class ClassLoaderReleaseTest {
     /**

@@ -3,6 +3,7 @@ package dev.casty.tests.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Jvm;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.URL;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Casty on the oldest Netty that it supports. The build copies its jars to {@code target}. */
+@Rotating
 @Slow
 class NettyVersionsTest {
     private static final Path OLDEST = Path.of("target", "netty-oldest");

@@ -1,7 +1,9 @@
 package dev.casty.tests.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.casty.depth.Depth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,11 @@ record Release(String commit, String mainClass, List<String> passes) {
                 .filter(each -> each.commit.equals(commit))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Skips the test unless this is the last release, or has its turn in this build. */
+    void assumeTurn() {
+        assumeTrue(equals(ALL.getFirst()) || Depth.hasTurn(commit), "rotating: another seed offset runs it");
     }
 
     Path folder() {

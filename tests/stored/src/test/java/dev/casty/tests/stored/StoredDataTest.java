@@ -42,6 +42,7 @@ class StoredDataTest {
     @ParameterizedTest
     @FieldSource("dev.casty.tests.stored.Release#ALL")
     void filesOpenWhole(Release release) throws Exception {
+        release.assumeTurn();
         var journals = new TreeMap<String, String>();
         for (var name : release.names(Archives.FILES)) {
             journals.put(name, Archives.unpack(release.data(), name, folder));
@@ -53,6 +54,7 @@ class StoredDataTest {
     @ParameterizedTest
     @MethodSource("releasesWithTables")
     void tablesOpenWhole(Release release) throws Exception {
+        release.assumeTurn();
         var journals = new TreeMap<String, String>();
         for (var name : release.names(Archives.TABLES)) {
             journals.put(name, Archives.restore(release.data(), name, server()));
@@ -64,6 +66,7 @@ class StoredDataTest {
     @Test
     void changedClassesReadTheStoredValues() throws Exception {
         var release = Release.of("50145d3");
+        release.assumeTurn();
         var sources = release.sources("later");
         var original = release.sources("src");
         List.of("reader/Opened.java", "reader/Text.java").forEach(each -> sources.put(each, original.get(each)));
@@ -76,6 +79,7 @@ class StoredDataTest {
     @Test
     void filesAreCopiedToTablesWhole() throws Exception {
         var release = Release.of("4e69c452");
+        release.assumeTurn();
         var url = Archives.newDatabase(server());
 
         Tool.run("copy", Archives.unpack(release.data(), "killed", folder), Archives.uri(url));

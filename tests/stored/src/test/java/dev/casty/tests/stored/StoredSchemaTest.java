@@ -30,6 +30,7 @@ class StoredSchemaTest {
     @CsvSource({"8f712c37, casty.schema", "4589e09d, defaults-3-casty.schema"})
     void aSchemaWithTodaysDefaultsIsAccepted(String commit, String file) throws IOException {
         var release = Release.of(commit);
+        release.assumeTurn();
 
         compile(release.sources("src"), copy(release, file)).requireSuccess();
     }
@@ -42,16 +43,19 @@ class StoredSchemaTest {
         "4589e09d, defaults-1-casty.schema, 5",
         "4589e09d, defaults-2-casty.schema, 5"
     })
-    void aSchemaWithOtherDefaultsFailsUntilAnUpdateNamesEachStoredClass(String commit, String file, int classes)
+    void aSchemaWithOtherDefaultsFailsForEachStoredClassUntilAnUpdate(String commit, String file, int classes)
             throws IOException {
         var release = Release.of(commit);
+        release.assumeTurn();
         var sources = release.sources("src");
         var schema = copy(release, file);
 
         var first = compile(sources, schema);
-        assertThat(codes("error", first)).as(first.output()).containsOnly(OTHER_DEFAULTS);
+        assertThat(codes("error", first))
+                .as(first.output())
+                .containsOnly(OTHER_DEFAULTS)
+                .hasSize(classes);
 
-        // Only this run names the sagas too, because an error ends the processing before their round.
         var update = compile(sources, schema, UPDATE).requireSuccess();
         assertThat(codes("warning", update))
                 .as(update.output())

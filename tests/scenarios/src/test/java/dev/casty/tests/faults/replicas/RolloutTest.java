@@ -1,5 +1,6 @@
 package dev.casty.tests.faults.replicas;
 
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.tests.faults.Faults;
 import dev.casty.tests.faults.Pace;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of all clients must be linearizable, so no write is lost or repeated. With {@code -Dcasty.faults.seconds=600}, the
  * rollout on replicas is repeated on new clusters for that long.
  */
+@Rotating
 @Slow
 class RolloutTest {
     private static final String CURRENT = System.getProperty("java.class.path");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * upgraded node migrates the tables while the others use them. The histories of all clients must be linearizable, so no
  * write is lost or repeated and no stale state is served.
  */
+@Rotating
 @Slow
 class TableRolloutTest {
     /** How long each mix of versions serves clients. */

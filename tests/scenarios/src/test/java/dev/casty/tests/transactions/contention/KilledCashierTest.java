@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Jvm;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One process transfers money among ten purses, while it and its database are killed. Every request is repeated until it has an answer, so
  * the history is complete, and a transfer that is lost, doubled or partly stored leaves it without a serial order.
  */
+@Rotating
 @Slow
 class KilledCashierTest {
     private static final int TRANSFERS = Depth.of(900, 900, 100_000);
