@@ -97,7 +97,9 @@ final class Purse {
 
     @On
     long payNow(PayNow order, PurseContext ctx) {
-        PurseRef.of(ctx.system(), order.to()).ask(new Credit(order.cents()), Eventually.LIMIT);
+        PurseRef.of(ctx.system(), order.to())
+                .once(ctx.requestId().orElseThrow())
+                .ask(new Credit(order.cents()), Eventually.LIMIT);
         return balance -= order.cents();
     }
 

@@ -7,6 +7,7 @@ import dev.casty.SystemEvent;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 import dev.casty.annotation.StableName;
 import dev.casty.depth.Slow;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ class DeadLettersTest {
         List<String> printed = new ArrayList<>();
 
         @On
+        @Retry(maxAttempts = 3)
         void print(Print order, DeadLettersTest_PressContext ctx) {
             if (isBroken && order.text().length() > 1) {
                 throw new IllegalStateException("out of ink");

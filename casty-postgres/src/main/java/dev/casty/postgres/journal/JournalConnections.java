@@ -40,13 +40,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates the connections of an open journal, at startup and after failures. Thread-safe. */
 final class JournalConnections implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalConnections.class);
-
     /** The minimum timeout while the lease is acquired, when a statement may have to wait for another process. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 

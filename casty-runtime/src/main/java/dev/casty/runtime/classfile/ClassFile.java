@@ -1,5 +1,10 @@
 package dev.casty.runtime.classfile;
 
+import static java.lang.classfile.ClassFile.ACC_FINAL;
+import static java.lang.classfile.ClassFile.ACC_PRIVATE;
+import static java.lang.classfile.ClassFile.ACC_STATIC;
+import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
+
 import java.io.IOException;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
@@ -9,8 +14,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
-import java.lang.reflect.AccessFlag;
-import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,15 +65,15 @@ public final class ClassFile {
         }
 
         public boolean isStatic() {
-            return Modifier.isStatic(flags);
+            return (flags & ACC_STATIC) != 0;
         }
 
         public boolean isSynthetic() {
-            return (flags & AccessFlag.SYNTHETIC.mask()) != 0;
+            return (flags & ACC_SYNTHETIC) != 0;
         }
 
         public boolean isOverridable() {
-            return (flags & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0;
+            return (flags & (ACC_PRIVATE | ACC_STATIC | ACC_FINAL)) == 0;
         }
     }
 
@@ -104,7 +107,7 @@ public final class ClassFile {
     }
 
     public boolean isFinal() {
-        return model.flags().has(AccessFlag.FINAL);
+        return (model.flags().flagsMask() & ACC_FINAL) != 0;
     }
 
     /** Returns empty for {@code Object}. */

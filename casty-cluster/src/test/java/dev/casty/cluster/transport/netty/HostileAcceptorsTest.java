@@ -101,7 +101,7 @@ class HostileAcceptorsTest {
         answer(accepted(3, "test", address));
 
         expect(RefusalReason.NO_COMMON_VERSION);
-        expectToBeTold("this node supports versions 1 to 2, the peer version 3");
+        expectToBeTold("this node supports version 2, the peer version 3");
     }
 
     @Test
@@ -116,19 +116,19 @@ class HostileAcceptorsTest {
     private void expectToBeTold(String text) {
         await().atMost(Duration.ofMinutes(1)).until(() -> node.unreached.containsKey(address));
         assertThat(node.unreached.get(address).kind()).isEqualTo(ConnectFailure.Kind.REFUSED);
-        assertThat(node.unreached.get(address).text()).contains(text, "adjacent versions of Casty");
+        assertThat(node.unreached.get(address).text()).contains(text, "upgrade the older node");
     }
 
     @Test
     void aServerFromAnotherClusterIsRefused() throws IOException {
-        answer(accepted(1, "another", address));
+        answer(accepted(2, "another", address));
 
         expect(RefusalReason.OTHER_CLUSTER);
     }
 
     @Test
     void aServerWithAnotherAddressIsRefused() throws IOException {
-        answer(accepted(1, "test", new NodeAddress("another.example", 7100)));
+        answer(accepted(2, "test", new NodeAddress("another.example", 7100)));
 
         expect(RefusalReason.NOT_THIS_NODE);
     }

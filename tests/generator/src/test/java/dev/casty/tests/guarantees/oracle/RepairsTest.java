@@ -25,6 +25,7 @@ class RepairsTest {
     @ParameterizedTest
     @CsvSource({"RESEND, false, RESEND_LOST", "RESEND, true,", "DROP, true, DROP_IGNORED", "DROP, false,"})
     void aDeadLetterDisappearsOnlyIfItIsDropped(Remedy remedy, boolean remains, Kind expected) {
+        trace.limitRetries();
         var sent = trace.request("a", 0, new Command.Deliver("b", List.of()));
         var delivery = trace.effect(sent, 0);
         trace.add(at -> new Injected(at, Fault.CRASH));
