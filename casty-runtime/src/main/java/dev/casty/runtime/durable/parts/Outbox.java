@@ -41,6 +41,7 @@ public final class Outbox implements StatePart {
     private final List<Consumer<Packer>> outcomes = new ArrayList<>();
     private final List<DeliverySequence> progressed = new ArrayList<>();
     private final List<Edit> edits = new ArrayList<>();
+    private boolean hasAdded;
     private boolean isUrgent;
     private Consumer<DeliverySequence> watcher = _ -> {};
     private List<StoredRetry> retries = List.of();
@@ -105,6 +106,7 @@ public final class Outbox implements StatePart {
         sequence.addLast(entry);
         sequence.lastNumber = entry.number();
         updateCounts(sequence);
+        hasAdded = true;
         edits.add(new Edit(entry::write, () -> {
             entry.rollBack();
             sequence.remove(entry);
@@ -431,9 +433,9 @@ public final class Outbox implements StatePart {
         return edits.isEmpty() && !isUrgent;
     }
 
-    /** Whether the running handler has added or withdrawn a delivery. */
-    boolean hasEdits() {
-        return !edits.isEmpty();
+    /** Whether the running handler has added a delivery. */
+    boolean hasAdded() {
+        return hasAdded;
     }
 
     @Override
@@ -442,6 +444,7 @@ public final class Outbox implements StatePart {
         progressed.clear();
         outcomes.clear();
         edits.clear();
+        hasAdded = false;
         isUrgent = false;
     }
 
@@ -449,6 +452,7 @@ public final class Outbox implements StatePart {
     public void rollBack() {
         edits.reversed().forEach(each -> each.undo().run());
         edits.clear();
+        hasAdded = false;
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class Reminders implements StatePart {
     /** The previous reminder for each name that the running handler has changed. */
     private Map<String, @Nullable Reminder> before = Collections.emptyMap();
 
+    private boolean hasEdits;
     private long lastNumber;
 
     /** Replaces the earliest due time as the wake time; 0 if it doesn't. */
@@ -47,6 +48,7 @@ public final class Reminders implements StatePart {
 
     /** Sets a reminder. It replaces any other of the same name, and fires after those already set for the same time. */
     public void set(String name, long dueMillis, long intervalMillis, boolean isTicking, StoredMessage message) {
+        hasEdits = true;
         change(name, new Reminder(name, dueMillis, intervalMillis, isTicking, message, ++lastNumber));
     }
 
@@ -81,6 +83,7 @@ public final class Reminders implements StatePart {
 
     /** Cancels a reminder, and returns whether it existed. */
     public boolean cancel(String name) {
+        hasEdits |= byName.containsKey(name);
         return byName.containsKey(name) && change(name, null);
     }
 
@@ -194,13 +197,14 @@ public final class Reminders implements StatePart {
         });
     }
 
-    /** Whether the running handler has set or canceled a reminder. */
+    /** Whether the running handler has set or canceled a reminder. Firing one doesn't count. */
     boolean hasEdits() {
-        return before.entrySet().stream().anyMatch(each -> each.getValue() != byName.get(each.getKey()));
+        return hasEdits;
     }
 
     @Override
     public void accept() {
+        hasEdits = false;
         before = Collections.emptyMap();
     }
 

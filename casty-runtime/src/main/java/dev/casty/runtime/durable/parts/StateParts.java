@@ -473,7 +473,7 @@ public final class StateParts {
 
     /** Names the kinds of effect that the running handler has caused, and that {@link #rollBack} would discard. */
     public void nameEffects(Consumer<String> names) {
-        if (hasOutbox() && outbox().hasEdits()) {
+        if (hasOutbox() && outbox().hasAdded()) {
             names.accept("a delivery or call");
         }
         if (hasReminders() && reminders().hasEdits()) {
