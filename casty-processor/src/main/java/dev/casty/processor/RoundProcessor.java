@@ -1,7 +1,5 @@
 package dev.casty.processor;
 
-import static java.util.stream.Collectors.toSet;
-
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.incremental.BuildTool;
@@ -21,7 +19,6 @@ import dev.casty.processor.read.source.SourceLocator;
 import dev.casty.processor.report.Bookmark;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Reporter;
-import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.PlacementValidator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,6 +66,9 @@ final class RoundProcessor {
     /** Those of them that have been written, and that the compiler sees from the following round on. */
     private final Set<ClassName> writtenOperations = new HashSet<>();
 
+    /** The codes of the errors in all rounds. */
+    private final Set<Code> errorCodes = new HashSet<>();
+
     /** The names of the classes that were deferred to this round. */
     private Set<String> deferred = new LinkedHashSet<>();
 
@@ -112,10 +112,14 @@ final class RoundProcessor {
         boolean hasErrors = reporter.hasHeldErrors()
                 || !misplaced.isEmpty()
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
+        Stream.concat(
+                        misplaced.stream(),
+                        results.stream().filter(ClassResult::complete).flatMap(each -> each.violations().stream()))
+                .forEach(each -> errorCodes.add(each.code()));
         // After an error javac runs no further round. Eclipse does, and keeps the files for the next build.
         boolean stopsAtError = build.tool() != BuildTool.ECLIPSE;
         boolean holdsErrors =
-                stopsAtError && !round.processingOver() && (mayAwaitOperations(results) || awaitsStoredSagas(results));
+                stopsAtError && !round.processingOver() && (mayAwaitOperations(results) || hasOnlyChangedBehavior());
         if (holdsErrors) {
             reporter.holdErrors(this::bookmark);
         } else {
@@ -136,16 +140,11 @@ final class RoundProcessor {
     }
 
     /**
-     * Returns whether the only errors are CASTY-0234, which the actor of a saga may get in the next round. They must all appear
+     * Returns whether the only errors so far are CASTY-0234, which a saga gets in a later round. They must all appear
      * together, because one update of the schema confirms them all.
      */
-    private static boolean awaitsStoredSagas(List<ClassResult> results) {
-        var codes = results.stream()
-                .flatMap(each -> each.violations().stream())
-                .map(Violation::code)
-                .collect(toSet());
-        return codes.equals(Set.of(Code.CHANGED_BEHAVIOR))
-                && results.stream().anyMatch(each -> each.complete() && Sagas.isSaga(each.type()));
+    private boolean hasOnlyChangedBehavior() {
+        return errorCodes.equals(Set.of(Code.CHANGED_BEHAVIOR));
     }
 
     /** ECJ keeps the positions of the old elements, and has none for new parameters. */
