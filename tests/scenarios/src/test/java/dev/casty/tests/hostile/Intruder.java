@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /** A hostile client that speaks the cluster's handshake over a raw socket. */
 final class Intruder implements AutoCloseable {
     private static final byte[] MAGIC = "CASTY\0\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int TIMEOUT_MILLIS = 20_000;
 
     private final InetSocketAddress node;
@@ -57,6 +57,8 @@ final class Intruder implements AutoCloseable {
                 body.writeLong(1);
                 writeText(body, node.getHostString());
                 body.writeShort(node.getPort());
+                body.writeLong(0); // no bootstrap id
+                body.writeByte(0); // no kind of journal
             });
             out.write(MAGIC);
             out.writeShort(content.length);

@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
+import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
@@ -25,9 +26,9 @@ class RepairsTest {
     @ParameterizedTest
     @CsvSource({"RESEND, false, RESEND_LOST", "RESEND, true,", "DROP, true, DROP_IGNORED", "DROP, false,"})
     void aDeadLetterDisappearsOnlyIfItIsDropped(Remedy remedy, boolean remains, Kind expected) {
-        trace.limitRetries();
         var sent = trace.request("a", 0, new Command.Deliver("b", List.of()));
         var delivery = trace.effect(sent, 0);
+        trace.add(at -> new Limited(at, delivery.id(), 1));
         trace.add(at -> new Injected(at, Fault.CRASH));
         var id = trace.attempt(delivery, 0, Result.FAILED).deliveryId();
         trace.add(at -> new DeadLetter(at, "b", delivery.id()));

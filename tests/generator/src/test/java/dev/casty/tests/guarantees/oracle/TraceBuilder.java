@@ -23,12 +23,6 @@ final class TraceBuilder {
     private final List<Observation> observations = new ArrayList<>();
     private int moments;
     private long millis;
-    private RetryLimit retryLimit = RetryLimit.NONE;
-
-    /** Lets the program give up deliveries. */
-    void limitRetries() {
-        retryLimit = RetryLimit.THREE_ATTEMPTS;
-    }
 
     <T extends Observation> T add(Function<Moment, T> observation) {
         var added = observation.apply(now());
@@ -103,6 +97,7 @@ final class TraceBuilder {
     }
 
     private Trace trace() {
-        return new Trace(new Program(Storage.MEMORY, retryLimit, 0, false, List.of(), List.of()), observations, now());
+        return new Trace(
+                new Program(Storage.MEMORY, RetryLimit.NONE, 0, false, List.of(), List.of()), observations, now());
     }
 }
