@@ -48,9 +48,9 @@ final class CallGraph {
     /** The library classes that hold no callbacks, unlike a stream or a list of listeners. */
     private static final Pattern PLAIN_VALUES =
             Pattern.compile("java\\.lang\\.(String\\w*|Boolean|Integer|Long|Double)|java\\.(math|time)\\..*"
-                + "|java\\.util\\.(concurrent\\.)?\\w*(Collection|List|Map|Set|Queue|Deque|Locale|UUID|TimeUnit)|java\\.util\\.concurrent\\.(atomic|locks)\\..*"
-                + "|java\\.io\\.(File|PrintStream)|java\\.nio\\.(file\\.(Path|Standard\\w+)|charset\\..*)|javax\\.sql\\.DataSource|.*\\.Log(ger)?"
-                + "|org\\.springframework\\.\\S+(Template|Client)");
+                    + "|java\\.util\\.(concurrent\\.)?\\w*(Collection|List|Map|Set|Queue|Deque|Locale|UUID|TimeUnit)|java\\.util\\.concurrent\\.(atomic|locks)\\..*"
+                    + "|java\\.io\\.(File|PrintStream)|java\\.nio\\.(file\\.(Path|Standard\\w+)|charset\\..*)|javax\\.sql\\.DataSource|.*\\.Log(ger)?"
+                    + "|org\\.springframework\\.\\S+(Template|Client)");
 
     /** All beans, because a call may be dispatched to any of them. */
     private final List<Class<?>> beanClasses;

@@ -319,8 +319,8 @@ final class Coordinator implements TransactionTarget {
         if (way == Way.CALL) {
             throw new IllegalStateException(
                     "the transaction was aborted, because a durable actor must not run it in the handler of a call,"
-                        + " whose caller takes a failure to mean that nothing has changed: run it in a saga's step, or"
-                        + " in an actor that is not durable");
+                            + " whose caller takes a failure to mean that nothing has changed: run it in a saga's step, or"
+                            + " in an actor that is not durable");
         } else if (way.isRetried() && !attempt.hasId()) {
             throw new IllegalStateException(
                     "the transaction was aborted, because the handler that runs it may be repeated: use once(id), and"
@@ -343,8 +343,8 @@ final class Coordinator implements TransactionTarget {
                 throw exceptionOf(new Failed(
                         Kind.CONFLICT,
                         "the id of the transaction belongs to an earlier request with other asks or another outcome,"
-                            + " or has expired at some participants. This run has changed nothing, but the earlier one"
-                            + " may have",
+                                + " or has expired at some participants. This run has changed nothing, but the earlier one"
+                                + " may have",
                         null));
             }
         }
